@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { trafficBetween } from "../src/overview/traffic.ts";
 import type { BrokerStatistics, FoundRecord } from "../src/protos.d.ts";
-import { jsonTokens, readable } from "../src/records/bytes.ts";
+import { encoded, jsonTokens, readable, sizeOf } from "../src/records/bytes.ts";
 import { range, type Scan, Search } from "../src/records/search.ts";
 
 /** Logs of append times. A step gets to two ranges and three records at most, as when its time is over. */
@@ -85,4 +85,15 @@ test("text that was cut inside a character is text, and a small number is not", 
   assert.equal(readable(Uint8Array.of(0x61, 0xc3), true), "a");
   assert.equal(readable(Uint8Array.of(0x61, 0xc3)), null);
   assert.equal(readable(Uint8Array.of(0, 0, 0, 42)), null);
+});
+
+test("a cut or invalid text does not affect the next one", () => {
+  for (const cut of [true, false]) {
+    readable(Uint8Array.of(0x61, 0xc3), cut);
+    assert.equal(readable(Uint8Array.of(0x62)), "b");
+  }
+});
+
+test("the size of Base64 follows from its length and padding", () => {
+  assert.deepEqual(["", "a", "ab", "abc", "abcd"].map(encoded).map(sizeOf), [0, 1, 2, 3, 4]);
 });

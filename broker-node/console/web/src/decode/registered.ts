@@ -25,7 +25,9 @@ export interface SchemaHeader {
 }
 
 export function schemaHeaderOf(part: string, headers: Headers = []): SchemaHeader | undefined {
-  const bytes = fromBase64(headers.filter(({ name }) => name === `__${part}_schema_id`).at(-1)?.value ?? "");
+  const header = headers.findLast(({ name }) => name === `__${part}_schema_id`);
+  if (!header?.value) return undefined;
+  const bytes = fromBase64(header.value);
   if (schemaIdOf(bytes)) return { id: schemaIdOf(bytes), messageIndexes: bytes.subarray(HEADER_BYTES) };
   if (bytes.length < GUID_BYTES || bytes[0] !== 1) return undefined;
   const digits = hex(bytes.subarray(1, GUID_BYTES)).replaceAll(" ", "");

@@ -1,18 +1,29 @@
 // Bytes, which travel as Base64, as text, JSON and hex.
-export function fromBase64(base64: string): Uint8Array<ArrayBuffer> {
+function fromBase64Slowly(base64: string): Uint8Array<ArrayBuffer> {
   const text = atob(base64);
   const bytes = new Uint8Array(text.length);
   for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
   return bytes;
 }
 
+/** Browsers before Chrome 140 and Safari 18.2 lack the built-in function. */
+export const fromBase64 = (Uint8Array as { fromBase64?: typeof fromBase64Slowly }).fromBase64 ?? fromBase64Slowly;
+
+/** The number of bytes in padded Base64. */
+export const sizeOf = (base64 = "") =>
+  (base64.length / 4) * 3 - Number(base64.endsWith("=")) - Number(base64.endsWith("=="));
+
 export const toBase64 = (bytes: Uint8Array) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 export const encoded = (text: string) => toBase64(new TextEncoder().encode(text));
+
+const strictDecoder = () => new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+/** Only for whole texts: a decoder keeps the end of a cut one for its next call. */
+const DECODER = strictDecoder();
 
 /** Null if they are no UTF-8. What was `cut` may end inside a character. */
 export function utf8(bytes: Uint8Array, cut = false): string | null {
   try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes, { stream: cut });
+    return cut ? strictDecoder().decode(bytes, { stream: true }) : DECODER.decode(bytes);
   } catch {
     return null;
   }

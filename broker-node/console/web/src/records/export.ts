@@ -2,14 +2,14 @@
 import { Failure } from "../core/api.ts";
 import type { FoundRecord } from "../protos.d.ts";
 import type { Topic } from "../topics/topic.ts";
-import { fromBase64, utf8 } from "./bytes.ts";
+import { fromBase64, sizeOf, utf8 } from "./bytes.ts";
 import { scan } from "./scan.ts";
 import { range, Search } from "./search.ts";
 
 /** Whether only a beginning of its key, value or headers is here. */
 export const isCut = (record: FoundRecord) =>
-  atob(record.key ?? "").length < record.keySize ||
-  atob(record.value ?? "").length < record.valueSize ||
+  sizeOf(record.key) < record.keySize ||
+  sizeOf(record.value) < record.valueSize ||
   record.headers.length < record.headerCount;
 
 /** A large value comes in pieces, so that the broker never holds much for a browser. */

@@ -49,8 +49,14 @@ export function fieldText(document: unknown, path: string): string | undefined {
 }
 
 /** The document on one line, with every digit of its numbers; undefined for other text. */
-export const jsonOf = (text: string) =>
-  parseExactly(text) === undefined ? undefined : text.replace(/[\r\n]\s*/g, "").trim();
+export function jsonOf(text: string): string | undefined {
+  try {
+    JSON.parse(text);
+    return text.replace(/[\r\n]\s*/g, "").trim();
+  } catch {
+    return undefined;
+  }
+}
 
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?|-?\d[\d.eE+-]*/g;
 
