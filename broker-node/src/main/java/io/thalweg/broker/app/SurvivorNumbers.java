@@ -51,17 +51,17 @@ public final class SurvivorNumbers {
         if (!reuseOffsets && SkippedOffsets.obstacle(recovered) == null) {
             for (Partition partition : recovered.partitions()) {
                 if (SkippedOffsets.covers(recovered.topicOf(partition))) {
-                    edit.put(partition.skippingTo(nextOffset(partition, lost), edit.index()));
+                    edit.put(partition.skippingTo(nextOffset(recovered, partition, lost), edit.index()));
                 }
             }
         }
         return edit.restored();
     }
 
-    private long nextOffset(Partition partition, LostNumbers sinceImage) {
+    private long nextOffset(ClusterImage recovered, Partition partition, LostNumbers sinceImage) {
         StoredLog log = logs.get(partition.uid());
         return SkippedOffsets.after(
-                partition, log == null ? 0 : log.logEnd(), lostIn(partition.uid(), log, sinceImage));
+                recovered, partition, log == null ? 0 : log.logEnd(), lostIn(partition.uid(), log, sinceImage));
     }
 
     private LostNumbers lostIn(PartitionUid uid, @Nullable StoredLog log, LostNumbers sinceImage) {

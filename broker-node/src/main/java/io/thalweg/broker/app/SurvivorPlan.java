@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +66,13 @@ public final class SurvivorPlan {
                     (one, twin) -> ReplicaLogs.current(store, List.of(one, twin)));
         }
         var survivor = new QuorumRecovery.Survivor(
-                self, lostVoters, partitionsOf(disk.logs()), highestIndex, highestUid, steps);
+                self,
+                lostVoters,
+                partitionsOf(disk.logs()),
+                highestIndex,
+                highestUid,
+                steps,
+                ChildLogs.beginnings(base, store, logs));
         this.image = QuorumRecovery.image(base, survivor, this::withSegments);
     }
 
@@ -158,6 +165,11 @@ public final class SurvivorPlan {
                 names(each -> logs.containsKey(each.uid()) && base.partition(each.uid()) == null));
         list(
                 lines,
+                "Topics that have grown since the metadata. If one had another count, or grew twice, let its consumers"
+                        + " catch up before you start its producers, or copy it with `thalweg topic copy`",
+                image.topics().stream().flatMap(this::growthOf).toList());
+        list(
+                lines,
                 "Uids of logs whose topic was deleted",
                 logs.keySet().stream()
                         .filter(uid -> image.partition(uid) == null)
@@ -169,6 +181,17 @@ public final class SurvivorPlan {
                 tier == null ? List.of() : tier.keepMarks(image));
         describeFeatureLevel(lines);
         return lines;
+    }
+
+    private Stream<String> growthOf(Topic topic) {
+        Topic old = base.storedTopic(topic.id());
+        int count = topic.partitions().size();
+        if (old == null || old.partitions().size() == count) {
+            return Stream.empty();
+        }
+        String order = topic.growth().originOf(count - 1) == null ? "without" : "in";
+        return Stream.of(topic.name() + " (" + old.partitions().size() + " to " + count + " partitions, " + order
+                + " key order)");
     }
 
     private void describeFeatureLevel(List<String> lines) {

@@ -5,19 +5,28 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SettingsException;
+import io.thalweg.broker.keys.KeyScheme;
 import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.folder.RecoveryFile;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.planning.TopicPlanner;
+import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.ChangeVotersRequest;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.FindCoordinatorRequest;
 import io.thalweg.proto.v1.GroupServiceGrpc;
+import io.thalweg.proto.v1.HistoryRequest;
+import io.thalweg.proto.v1.HistoryResponse;
+import io.thalweg.proto.v1.KeyAppendRequest;
+import io.thalweg.proto.v1.KeyRecord;
+import io.thalweg.proto.v1.KeyServiceGrpc;
+import io.thalweg.proto.v1.LatestRequest;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -28,6 +37,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -36,6 +46,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clusters that share an id. QuorumLossDrillIT runs the manual's procedure with processes. */
 final class QuorumRecoveryIT {
+    private static final String INDEXED = "accounts";
+    private static final ByteString IDLE = movedKey("idle");
+    private static final ByteString BUSY = movedKey("busy");
+
     @TempDir
     private Path folder;
 
@@ -44,11 +58,13 @@ final class QuorumRecoveryIT {
         try (TestCluster cluster = TestCluster.start(folder, 3)) {
             register(cluster, "Kept");
             write(cluster, "early");
+            createIndexed(cluster);
             cluster.stop(1);
             assertThatThrownBy(() -> recover(cluster, 1, "yes")).hasMessageContaining("has not lost a majority");
             copy(data(1).resolve("metadata"), folder.resolve("outdated"));
             cluster.startAgain(1);
             write(cluster, "late");
+            growIndexed(cluster);
             int lostSchema = register(cluster, "Lost");
             ClusterImage old = cluster.node(1).image();
             String adopted = "recovered-" + requireNonNull(old.topic("late")).id();
@@ -57,7 +73,8 @@ final class QuorumRecoveryIT {
             Files.move(folder.resolve("outdated"), data(1).resolve("metadata"));
 
             assertThat(recover(cluster, 1, "", "--dry-run"))
-                    .contains("Lost voters:    [2, 3]", adopted + "-0", "Offsets:        skipped");
+                    .contains("Lost voters:    [2, 3]", adopted + "-0", "Offsets:        skipped")
+                    .contains("accounts (1 to 2 partitions, in key order)");
             assertThat(recover(cluster, 1, "", "--dry-run", "--reuse-offsets")).contains("Offsets:        reused");
             assertThatThrownBy(() -> recover(cluster, 1, "no")).hasMessage("Nothing was changed");
             recoverDespiteCrashes(cluster);
@@ -65,6 +82,7 @@ final class QuorumRecoveryIT {
 
             cluster.awaitServed("early");
             assertOffsetsAreSkipped(cluster);
+            assertSplitsAreRebuilt(cluster);
             assertThat(new RawSchemas(client(cluster, 1))
                             .register("Kept", RawSchemas.avro("Kept", "added:int?"))
                             .getVersion())
@@ -83,6 +101,69 @@ final class QuorumRecoveryIT {
             soon(() -> assertThat(leader(cluster, 2, adopted).values(adopted, 0, 0))
                     .containsExactly("first"));
         }
+    }
+
+    private static void createIndexed(TestCluster cluster) {
+        client(cluster, 1).createTopic(INDEXED, 1, 3, Map.of("key.index", "true"));
+        cluster.awaitServed(INDEXED);
+        put(cluster, IDLE, "old");
+        put(cluster, BUSY, "old");
+    }
+
+    private static void growIndexed(TestCluster cluster) {
+        var growth = AlterTopicRequest.newBuilder().setName(INDEXED).setPartitions(2);
+        client(cluster, 1).admin().alterTopic(growth.build());
+        cluster.awaitServed(INDEXED);
+        put(cluster, BUSY, "new");
+    }
+
+    private static void assertSplitsAreRebuilt(TestCluster cluster) {
+        assertThat(requireNonNull(cluster.node(1).image().topic(INDEXED))
+                        .growth()
+                        .ancestorsOf(1))
+                .containsExactly(0);
+        soon(() -> assertThat(latest(cluster, IDLE).getValue().toStringUtf8()).isEqualTo("old"));
+        soon(() -> assertThat(latest(cluster, BUSY).getValue().toStringUtf8()).isEqualTo("new"));
+        var history = HistoryRequest.newBuilder().setTopic(INDEXED).setKey(BUSY);
+        HistoryResponse first = keys(cluster).history(history.build());
+        HistoryResponse second = keys(cluster)
+                .history(history.setFromOffset(first.getNextOffset()).build());
+        assertThat(List.of(first, second))
+                .flatMap(HistoryResponse::getRecordsList)
+                .map(record -> record.getValue().toStringUtf8())
+                .containsExactly("old", "new");
+    }
+
+    private static ByteString movedKey(String prefix) {
+        return IntStream.range(0, 100)
+                .mapToObj(number -> ByteString.copyFromUtf8(prefix + number))
+                .filter(key -> KeyScheme.partitionOf(key.asReadOnlyByteBuffer(), 2) == 1)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void put(TestCluster cluster, ByteString key, String value) {
+        ByteString id = client(cluster, 1).metadata(INDEXED).getTopics(0).getTopicId();
+        soon(() -> {
+            KeyRecord last = latest(cluster, key);
+            var append =
+                    KeyAppendRequest.newBuilder().setTopic(INDEXED).setKey(key).setVersionTopicId(id);
+            append.addRecordsBuilder().setValue(ByteString.copyFromUtf8(value));
+            var request = last.hasValue() ? append.setLastOffset(last.getOffset()) : append.setAbsent(true);
+            if (!last.getValue().toStringUtf8().equals(value)) {
+                keys(cluster).append(request.build());
+            }
+        });
+    }
+
+    private static KeyRecord latest(TestCluster cluster, ByteString key) {
+        return keys(cluster)
+                .latest(LatestRequest.newBuilder().setTopic(INDEXED).setKey(key).build())
+                .getRecord();
+    }
+
+    private static KeyServiceGrpc.KeyServiceBlockingStub keys(TestCluster cluster) {
+        return KeyServiceGrpc.newBlockingStub(cluster.channel(1)).withDeadlineAfter(1, TimeUnit.MINUTES);
     }
 
     private static void assertOffsetsAreSkipped(TestCluster cluster) {

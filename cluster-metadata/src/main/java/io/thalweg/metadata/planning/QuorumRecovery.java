@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.BrokerState;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.KeyMark;
+import io.thalweg.metadata.model.KeyPlacementState;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
@@ -40,6 +41,7 @@ public final class QuorumRecovery {
     private final ClusterImage base;
     private final Survivor survivor;
     private final ImageEdit edit;
+    private final LostSplits splits;
 
     /**
      * What is known besides the image.
@@ -48,6 +50,7 @@ public final class QuorumRecovery {
      * @param highestIndex the highest epoch or metadata index on its disk and in the bucket
      * @param highestUid the highest partition uid there
      * @param steps 1, plus the number of recoveries that are known to have happened without this broker
+     * @param beginnings for the logs that the image lacks or takes for closed, the offset that follows a leading gap
      */
     public record Survivor(
             BrokerId id,
@@ -55,11 +58,13 @@ public final class QuorumRecovery {
             Map<PartitionUid, PartitionId> logs,
             long highestIndex,
             int highestUid,
-            int steps) {}
+            int steps,
+            Map<PartitionUid, Long> beginnings) {}
 
     private QuorumRecovery(ClusterImage base, Survivor survivor) {
         this.base = base;
         this.survivor = survivor;
+        this.splits = new LostSplits(base, survivor.beginnings());
         this.edit = new ImageEdit(
                 base, Math.max(base.index(), survivor.highestIndex()) + survivor.steps() * SKIPPED_INDEXES);
     }
@@ -76,6 +81,7 @@ public final class QuorumRecovery {
                 .filter(topic -> topic.growth().mark() == KeyMark.KEYLESS)
                 .forEach(topic -> edit.alter(topic, topic.with(topic.growth().marked(KeyMark.UNKNOWN, edit.index()))));
         recovery.unknownLogs().forEach((topic, logs) -> partitions.addAll(recovery.adopt(topic, logs)));
+        Stream.concat(base.topics().stream(), base.trash().stream()).forEach(recovery::rebuildSplits);
         partitions.forEach(each -> edit.put(recovery.marked(recovery.skipVersions(withSegments.apply(each)))));
         Tiering tiering = base.tiering();
         if (tiering != null) {
@@ -140,7 +146,8 @@ public final class QuorumRecovery {
                 .limit(known == null ? 3 : goalOf(known).size())
                 .toList();
         List<Partition> added = new ArrayList<>();
-        for (int index = uids.size(); index <= logs.lastKey(); index++) {
+        int count = known == null ? logs.lastKey() + 1 : splits.count(known, logs.lastKey() + 1);
+        for (int index = uids.size(); index < count; index++) {
             PartitionUid uid = Objects.requireNonNullElseGet(logs.get(index), this::newUid);
             uids.add(uid);
             added.add(Partition.created(
@@ -150,9 +157,18 @@ public final class QuorumRecovery {
             edit.create(new Topic(
                     id, "recovered-" + id, false, keepAll(replicas.size()), edit.index(), edit.index(), uids));
         } else {
-            edit.alter(known, known.altered(known.config(), uids, edit.index()));
+            // Calls by key wait until the leaders have found every record where the rebuilt splits expect it.
+            edit.alter(known, known.altered(known.config(), uids, edit.index()).with(KeyPlacementState.UNKNOWN));
         }
         return added;
+    }
+
+    private void rebuildSplits(Topic stored) {
+        Topic topic = Objects.requireNonNull(edit.storedTopic(stored.id()));
+        Topic next = splits.rebuild(topic, stored.partitions().size());
+        if (!next.equals(topic)) {
+            edit.alter(topic, next.with(next.growth().grownAt(edit.index())).with(KeyPlacementState.UNKNOWN));
+        }
     }
 
     private List<BrokerId> goalOf(Topic topic) {

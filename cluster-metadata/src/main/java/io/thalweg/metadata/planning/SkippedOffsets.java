@@ -32,13 +32,13 @@ public final class SkippedOffsets {
             return 0;
         }
         long longest = evidence.stream().mapToLong(RecoveryEvidence::logEnd).reduce(0, Math::max);
-        return after(partition, longest, new LostNumbers(0).withUnknownLag());
+        return after(image, partition, longest, new LostNumbers(0).withUnknownLag());
     }
 
     /** The end of the gap for a partition whose longest known log ends at this offset. */
-    public static long after(Partition partition, long logEnd, LostNumbers lost) {
+    public static long after(ClusterImage image, Partition partition, long logEnd, LostNumbers lost) {
         long known = Math.max(
                 Math.max(logEnd, partition.tier().endOffset()), Math.max(partition.hiddenTo(), partition.skipTo()));
-        return known + lost.offsets();
+        return Math.max(known, image.topicOf(partition).growth().gapOf(partition.position())) + lost.offsets();
     }
 }

@@ -122,7 +122,7 @@ final class LoneSurvivorTest {
     private void recover(int level) throws MalformedImageException {
         List.of(1, 2, 3).forEach(id -> start(id, 1, level));
         var survivor = new QuorumRecovery.Survivor(
-                new BrokerId(1), Set.of(new BrokerId(2), new BrokerId(3)), Map.of(), 0, 0, 1);
+                new BrokerId(1), Set.of(new BrokerId(2), new BrokerId(3)), Map.of(), 0, 0, 1, Map.of());
         cluster.restartFrom(
                 ImageCodec.decode(ImageCodec.encode(QuorumRecovery.image(cluster.image(), survivor, each -> each))));
         start(1, 2, FeatureLevel.SUPPORTED);

@@ -102,7 +102,8 @@ final class QuorumRecoveryTest {
                 Stream.of(logs).collect(Collectors.toMap(Partition::uid, Partition::id)),
                 0,
                 0,
-                1);
+                1,
+                Map.of());
         cluster.restartFrom(QuorumRecovery.image(stored, survivor, partition -> partition));
     }
 

@@ -175,7 +175,7 @@ final class BackupPassTest {
 
     @Test
     void shouldEndTheTermInAMoveAndInARecovery() {
-        var survivor = new QuorumRecovery.Survivor(new BrokerId(1), Set.of(), Map.of(), 0, 0, 1);
+        var survivor = new QuorumRecovery.Survivor(new BrokerId(1), Set.of(), Map.of(), 0, 0, 1, Map.of());
         Tiering recovered = requireNonNull(QuorumRecovery.image(metadata.image(), survivor, partition -> partition)
                 .tiering());
         assertThat(recovered.backsUp()).isTrue();
