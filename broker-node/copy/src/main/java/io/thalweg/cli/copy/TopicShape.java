@@ -59,6 +59,15 @@ public record TopicShape(
                 .toList());
     }
 
+    /** The partitions that have had the keys of this one, the parent first. */
+    public List<Integer> ancestorsOf(int partition) {
+        return TopicGrowth.NONE
+                .withSplits(splits.stream()
+                        .map(split -> Split.begun(split.formerCount(), split.count(), split.gapped()))
+                        .toList())
+                .ancestorsOf(partition);
+    }
+
     /** Whether every parent of every split has its fence. */
     public boolean isFenced() {
         return splits.stream().noneMatch(split -> split.fences().contains(Split.UNSET));

@@ -73,6 +73,9 @@ final class Mirror implements CopySource {
     private boolean hasDetails;
     private boolean hadDetails;
 
+    /** When a cut last had no partition that this run does not know. */
+    private long matchedMillis = Long.MAX_VALUE;
+
     Mirror(
             SourceCluster source,
             MirrorTarget target,
@@ -157,6 +160,7 @@ final class Mirror implements CopySource {
             settings = source.groupSettings(cut.positions().groups().keySet(), choice);
         }
         hasDetails = detailsDue;
+        matchedMillis = cut.requestedMillis();
         return Optional.of(cut);
     }
 
@@ -305,6 +309,13 @@ final class Mirror implements CopySource {
     private SourceLane newLane(TopicShape topic, TopicPartition partition) {
         TargetLog copy = requireNonNull(target.cluster().logs().get(partition));
         var log = new MirroredLog(sourceLogs, topic, partition.partition(), copy, target.staging(copy), rules);
+        if (topic.isCompacted() && topic.isIndexed()) {
+            List<TargetLog> ancestors = topic.ancestorsOf(partition.partition()).stream()
+                    .map(index -> requireNonNull(
+                            target.cluster().logs().get(topic.log(index).partition())))
+                    .toList();
+            log.inherit(ancestors, matchedMillis);
+        }
         withSchemas(log::waitFor);
         return new SourceLane(log, source::isDeleted, report, rules);
     }

@@ -122,6 +122,11 @@ final class MirroredLog implements CopyLane {
         }
     }
 
+    /** See {@link TombstoneWatch#inherit}. */
+    void inherit(List<TargetLog> ancestors, long absentMillis) {
+        tombstones.inherit(ancestors, absentMillis);
+    }
+
     /** The settings of the source's topic have changed; from any thread. */
     void alter(TopicShape altered) {
         topic = altered;

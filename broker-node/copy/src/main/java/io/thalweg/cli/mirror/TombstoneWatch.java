@@ -33,6 +33,7 @@ final class TombstoneWatch {
     /** The source's high watermark at {@link #markMillis}, until the copy has reached it. */
     private long mark = NONE;
 
+    private List<TargetLog> ancestors = List.of();
     private long markMillis;
     private long maxIntervalMillis = MAX_MARK_INTERVAL_MILLIS;
 
@@ -46,6 +47,23 @@ final class TombstoneWatch {
         this.name = name;
         this.target = target;
         this.wallMillis = wallMillis;
+    }
+
+    /**
+     * For the child of a split, before the first read. Its tombstones also delete the values in the copies of its
+     * ancestors, so an empty copy is only as recent as those.
+     *
+     * @param absentMillis the child did not exist before this time, if that is known
+     */
+    void inherit(List<TargetLog> copies, long absentMillis) {
+        ancestors = copies;
+        if (lacksRecords()) {
+            copies.stream()
+                    .map(TargetLog::checkpoint)
+                    .filter(copy -> copy.recordsEnd() > 0)
+                    .forEach(copy ->
+                            target.syncedAt(Math.min(syncedMillis(), Math.min(absentMillis, syncedMillis(copy)))));
+        }
     }
 
     /** Advances the sync time. To be called before each read. */
@@ -74,7 +92,8 @@ final class TombstoneWatch {
             }
             markMillis = now;
             maxIntervalMillis = MAX_MARK_INTERVAL_MILLIS;
-            unchangedAt = isEmpty() ? mark : NONE;
+            boolean inTime = isEmpty() || !TombstoneRule.mayHaveExpired(syncedMillis(), now, retentionMillis);
+            unchangedAt = lacksRecords() && inTime ? mark : NONE;
         }
     }
 
@@ -104,7 +123,10 @@ final class TombstoneWatch {
 
     /** A checkpoint of 0.2.0 has no sync time. Whatever the copy lacks was appended after its last record. */
     long syncedMillis() {
-        Checkpoint reached = target.checkpoint();
+        return syncedMillis(target.checkpoint());
+    }
+
+    private static long syncedMillis(Checkpoint reached) {
         return reached.syncedMillis() == 0 ? reached.appendTime() : reached.syncedMillis();
     }
 
@@ -117,7 +139,13 @@ final class TombstoneWatch {
         return !batches.isEmpty();
     }
 
+    /** Whether the target has no value that a tombstone of this log could delete. */
     private boolean isEmpty() {
+        return lacksRecords()
+                && ancestors.stream().allMatch(copy -> copy.checkpoint().recordsEnd() == 0);
+    }
+
+    private boolean lacksRecords() {
         return target.checkpoint().recordsEnd() == 0 && !hasStaged.getAsBoolean();
     }
 }

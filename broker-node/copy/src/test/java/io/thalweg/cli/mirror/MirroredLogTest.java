@@ -367,6 +367,18 @@ final class MirroredLogTest {
         assertThat(target.cleanings()).isZero();
     }
 
+    @Test
+    void shouldTakeTheSyncTimeOfANewChildFromTheCopyOfItsParent() {
+        settings = COMPACTED;
+        Life parent = start(new Checkpoint("source", 1, 1, 1, 0, Long.MAX_VALUE, now - 500));
+        IntStream.range(0, 3).forEach(i -> source.produce(1));
+        source.compactAway(2);
+        Life child = start();
+        child.log().inherit(List.of(parent.copy()), Long.MAX_VALUE);
+        child.finish();
+        assertThat(losses).singleElement().asString().contains("tombstones");
+    }
+
     @ParameterizedTest
     @CsvSource({"499, 0", "500, 1"})
     void shouldReportRemovedRecordsOnlyAfterTheTombstoneWindow(long awayMillis, int reports) {
