@@ -5,17 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.app.registry.RawHttp;
 import io.thalweg.broker.app.registry.RecordsHttp;
+import io.thalweg.broker.keys.KeyScheme;
+import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.RegisterSchemaRequest;
 import io.thalweg.proto.v1.SchemaServiceGrpc;
 import io.thalweg.proto.v1.TrimPartitionRequest;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -306,6 +310,42 @@ final class RestKeysIT {
 
         assertThat(writes).map(FutureTask::get).containsOnly(200, 412).containsOnlyOnce(200);
         assertThat(values("a")).hasSize(1);
+    }
+
+    @Test
+    void shouldFollowAKeyIntoAnAddedPartition() {
+        List<String> moved = IntStream.range(0, 100)
+                .mapToObj(number -> "k" + number)
+                .filter(key -> KeyScheme.partitionOf(StandardCharsets.UTF_8.encode(key), 2) == 1)
+                .toList();
+        String busy = "?key=" + moved.get(0);
+        String idle = "?key=" + moved.get(1);
+        at(1).post(topic + "records" + busy, "1", 200);
+        at(1).post(topic + "records" + idle, "idle", 200);
+        var growth = AlterTopicRequest.newBuilder().setName(topic.split("/", -1)[1]);
+        new RawClient(cluster.channel(1))
+                .admin()
+                .alterTopic(growth.setPartitions(2).build());
+        cluster.awaitServed(growth.getName());
+        soon(() -> List.of(1, 2).forEach(id -> at(id).get(topic + "latest" + idle, 200)));
+
+        assertThat(text(at(2).post(topic + "records" + busy + "&ifLast=" + version(0), "2", 200)))
+                .startsWith("{'partition':1,");
+        assertThat(text(at(1).post(topic + "records" + busy, "3", 200))).startsWith("{'partition':1,");
+
+        for (int broker = 1; broker <= 2; broker++) {
+            at(broker).fails(topic + "records" + busy + "&ifLast=" + version(0), "late", 412, "KEY_CONFLICT");
+            at(broker).fails(topic + "records" + idle + "&ifAbsent=true", "again", 412, "KEY_CONFLICT");
+            assertThat(text(at(broker).get(topic + "latest" + idle, 200))).startsWith("{'partition':0,'offset':1,");
+            assertThat(text(at(broker).get(topic + "latest" + busy, 200))).contains("'value':'3'");
+        }
+        JsonNode first = at(2).get(topic + "history" + busy, 200);
+        String next = "&fromOffset=" + first.get("nextOffset") + "&topicId="
+                + first.get("topicId").stringValue();
+        assertThat(List.of(first, at(1).get(topic + "history" + busy + next, 200)))
+                .flatMap(page -> page.get("records").values())
+                .map(record -> record.get("value").stringValue())
+                .containsExactly("1", "2", "3");
     }
 
     private List<String> values(String key) {

@@ -10,6 +10,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.RecordOrigin;
 import io.thalweg.client.api.listener.DeadLetter;
+import io.thalweg.client.api.producer.Partitioner;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -199,6 +201,56 @@ final class ConsoleIT {
             assertThat(range.findValuesAsString("value")).containsExactly("MQ==", "Mw==");
             assertThat(range.get("scanned").asInt()).isEqualTo(2);
         });
+    }
+
+    @Test
+    void shouldGrowATopicAndFindAMovedKeyInBothPartitions() {
+        Object topic = Map.of("name", "split", "partitions", 1, "config", Map.of("key.index", "true"));
+        String id = json(post("AdminService/CreateTopic", topic).join())
+                .get("topicId")
+                .asString();
+        String key = IntStream.range(0, 100)
+                .mapToObj(number -> "k" + number)
+                .filter(each -> Partitioner.murmur2().partition("", each.getBytes(StandardCharsets.UTF_8), 2) == 1)
+                .findFirst()
+                .orElseThrow();
+        String[] produce = {"produce", "split", "--key-separator", "=", "--bootstrap", bootstrap};
+        CommandRun.withInput(key + "=1\nother=2", produce).ended(0);
+        json(post("AdminService/AlterTopic", Map.of("name", "split", "partitions", 2))
+                .join());
+        CommandRun.withInput(key + "=3", produce).ended(0);
+        JsonNode ends = json(post("AdminService/DescribeTopic", Map.of("name", "split"))
+                        .join())
+                .get("positions");
+
+        for (int partition = 0; partition < 2; partition++) {
+            Object range = Map.of(
+                    "partition",
+                    partition,
+                    "to",
+                    ends.get(partition).get("highWatermark").asLong());
+            String value = partition == 0 ? "MQ==" : "Mw==";
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(
+                            () -> assertThat(lookUp("split", id, key, range)).containsExactly(value));
+        }
+    }
+
+    /** Follows the steps of a search, which must use the index. */
+    private List<String> lookUp(String topic, String id, String key, Object range) {
+        List<String> keys = List.of(Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8)));
+        Object scan = Map.of("topic", topic, "topicId", id, "keys", keys, "limit", 10, "ranges", List.of(range));
+        JsonNode step = json(post("ConsoleService/ScanRecords", scan).join()).at("/ranges/0");
+        JsonNode rest = step.get("rest");
+        assertThat(rest.path("withoutIndex").asBoolean(false)).isFalse();
+        List<String> values = new ArrayList<>(step.findValuesAsString("value"));
+        long from = rest.path("from").asLong(0);
+        long to = rest.path("to").asLong(0);
+        if (from < to) {
+            int partition = rest.path("partition").asInt(0);
+            values.addAll(lookUp(topic, id, key, Map.of("partition", partition, "from", from, "to", to)));
+        }
+        return values;
     }
 
     @Test

@@ -23,6 +23,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
@@ -93,6 +95,39 @@ final class KafkaMirrorIT {
         source.run("topic trim orders --before latest --yes").ended(0);
         mirror("--topic orders").ended(4, "TARGET_HAS_RECORDS");
         assertThat(target.records("orders", 0).firstKey()).isEqualTo(17);
+    }
+
+    @Test
+    void shouldFollowAnyGrowthWithoutClaimingAnOrderOrAnIndex() {
+        source.run("topic create grown --partitions 2").ended(0);
+        source.produce("grown", 0, 20, Compression.NONE);
+        source.run("topic create indexed --partitions 1").ended(0);
+        String lines =
+                IntStream.range(0, 20).mapToObj(key -> "k" + key + "=1\n").collect(Collectors.joining());
+        CommandRun.withInput(lines, source.command("produce indexed --key-separator ="))
+                .ended(0);
+        String both = "--topic grown --topic indexed";
+        mirror(both).ended(0);
+        target.run("topic alter indexed --config key.index=true").ended(0);
+        await(() -> target.run("get indexed k0").out().contains("\"offset\""));
+
+        for (int count : List.of(4, 7)) {
+            for (String topic : List.of("grown", "indexed")) {
+                source.run("topic alter " + topic + " --config key.order=none --partitions " + count)
+                        .ended(0);
+                source.run("topic alter " + topic + " --reset key.order").ended(0);
+            }
+            CommandRun.withInput(lines, source.command("produce grown --key-separator ="))
+                    .ended(0);
+            mirror(both).ended(0, "\"records\":20");
+
+            assertCopied("grown", count);
+            assertCopied("indexed", count);
+            assertThat(target.client().admin().listTopicSplits("grown").join()).isEmpty();
+            assertThat(target.run("get indexed k0").err()).contains("KEY_INDEX_UNUSABLE");
+        }
+        target.run("topic alter indexed --config key.index=true").ended(0);
+        assertThat(target.run("get indexed k0").err()).contains("KEY_INDEX_UNUSABLE", "murmur2");
     }
 
     @Test

@@ -36,6 +36,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -266,6 +268,32 @@ final class TierRestoreIT {
         assertThat(fresh.records("attached-orders", 0)).isEqualTo(orders);
         fresh.commit("below-trim", "attached-orders", LOG_START - 5);
         fresh.run("consume attached-orders --group below-trim --until-end").ended(0);
+    }
+
+    @Test
+    void shouldAttachAGrownTopicWithTheFencesOfItsCatalog() {
+        String tier = fresh.run("cluster tiering status").json().get("tierId").asString();
+        String lines = IntStream.range(0, 40)
+                .mapToObj(key -> key + "=" + "x".repeat(1_000) + "\n")
+                .collect(Collectors.joining());
+        String[] produce = fresh.command("produce grown --key-separator = --compression none");
+        fresh.run("topic create grown --partitions 1 --config local.retention.ms=0")
+                .ended(0);
+        CommandRun.withInput(lines, produce).ended(0);
+        fresh.run("topic alter grown --partitions 2").ended(0);
+        CommandRun.withInput(lines, produce).ended(0);
+        await().atMost(PATIENCE)
+                .until(() -> uploaded(tier, "grown") > 0
+                        && cataloged(tier, "grown").tier().endOffset() >= 40);
+
+        fresh.run("backup restore --attach --topic grown --prefix attached- --tier " + tier, bucket)
+                .ended(0, "\"attachedTopics\":1");
+
+        var admin = fresh.client().admin();
+        assertThat(admin.listTopicSplits("attached-grown").join())
+                .hasSize(1)
+                .isEqualTo(admin.listTopicSplits("grown").join());
+        assertThat(fresh.records("attached-grown", 1)).isNotEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.thalweg.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
@@ -51,6 +52,36 @@ final class TopicGrowthIT {
         ok("topic alter orders --partitions 5");
         cluster.run("topic alter orders --partitions 6 --reset key.order").ended(4, "has records with keys");
         assertThat(partitions("orders")).isEqualTo(5);
+    }
+
+    @Test
+    void shouldSplitWithApplyAndKeepTheSplitThroughAnUndo() {
+        ok("topic create declared --partitions 2 --config key.index=true");
+        writeKeys("declared", "1");
+        String file = "topics: [{name: declared, partitions: %d, config: {key.index: true}}]\n...";
+        piped(file.formatted(5), "apply -f - --yes").ended(2, "such as 4 or 6");
+        piped(file.formatted(4), "apply -f - --yes").ended(0);
+        // The deletion interrupts the split.
+        ok("topic delete declared --yes");
+        ok("undo "
+                + ok("undo list")
+                        .json()
+                        .get("entries")
+                        .valueStream()
+                        .filter(entry -> entry.toString().contains("declared"))
+                        .findFirst()
+                        .orElseThrow()
+                        .get("id")
+                        .asString());
+        writeKeys("declared", "2");
+
+        assertThat(cluster.client().admin().listTopicSplits("declared").join())
+                .singleElement()
+                .satisfies(split -> assertThat(split.fences()).hasSize(2).allMatch(fence -> fence > 0));
+        var keys = cluster.client().keys("declared", Serdes.string(), Serdes.string());
+        for (int key = 0; key < KEYS; key++) {
+            assertThat(keys.history("k" + key)).map(ConsumerRecord::value).containsExactly("1", "2");
+        }
     }
 
     @Test
