@@ -2,7 +2,7 @@
 import zlib from 'node:zlib';
 import { CODECS, compress, decompress, type Compression } from './compression.ts';
 import { ThalwegError } from './errors.ts';
-import { storedRecords, v1 } from './protocol.ts';
+import { Reader, RecordSet, StoredRecord } from './protocol.ts';
 import type { ConsumerRecord, Partition, Position, RecordContent } from './records.ts';
 
 // @types/node does not declare it yet.
@@ -48,17 +48,25 @@ export interface Batch {
   readonly end: Position;
 }
 
+/** A `Record` as protobufjs decodes it. Empty lists and absent bytes are one shared array. */
+interface Decoded {
+  key: Buffer | null;
+  value: Buffer | null;
+  headers: { name: string; value: Buffer | [] }[];
+  createTimeDeltaMillis: { toNumber(): number };
+}
+
 export function encodeBatch(to: Partition, records: RecordContent[], sequence: Sequence, codec: Compression): Buffer {
   const baseTime = records[0]?.timestamp ?? 0;
   const maxTime = records.reduce((latest, record) => Math.max(latest, record.timestamp), baseTime);
-  const section = v1.RecordSet.serialize({
+  const section = RecordSet.encode({
     records: records.map(({ key, value, headers, timestamp }) => ({
-      key: key ?? undefined,
-      value: value ?? undefined,
+      key,
+      value,
       headers,
       createTimeDeltaMillis: timestamp - baseTime,
     })),
-  });
+  }).finish() as Buffer;
   const batch = Buffer.concat([Buffer.alloc(HEADER_BYTES), compress(codec, section)]);
   batch.writeUInt8(MAGIC);
   batch.writeUInt16BE(CODECS.indexOf(codec), AT.attributes);
@@ -100,42 +108,41 @@ function* decodeParts(from: Partition, batch: Buffer): Generator<Batch> {
   if (attributes & CONTROL_BIT || batch.readUInt8(AT.flags) & INHERITED_FLAG) return yield { records: [], end };
   const count = batch.readInt32BE(AT.count);
   const baseTime = Number(batch.readBigInt64BE(AT.baseTime));
-  let section = decompress(attributes & CODEC_BITS, batch.subarray(HEADER_BYTES));
-  let left = count;
-  while (true) {
-    const part = section.subarray(0, partLength(section));
-    section = section.subarray(part.length);
-    const stored = storedRecords.deserialize(part).records.slice(0, left);
-    left -= stored.length;
-    if (left > 0 && section.length === 0) throw new RangeError(`${count - left} of ${count} records`);
-    const records = stored.map(({ key, value, headers, createTimeDeltaMillis }) => ({
+  const section = new Reader(decompress(attributes & CODEC_BITS, batch.subarray(HEADER_BYTES)));
+  let records: ConsumerRecord[] = [];
+  for (let read = 0; read < count; read++) {
+    if (records.length === PART_RECORDS) {
+      yield { records, end: { offset, epoch } };
+      records = [];
+    }
+    const stored = nextRecord(section);
+    if (!stored) throw new RangeError(`${read} of ${count} records`);
+    const { key, value, headers, createTimeDeltaMillis } = stored;
+    records.push({
       topic: from.topic,
       partition: from.partition,
       offset: offset++,
-      key: key ?? null,
-      value: value ?? null,
-      headers: headers.map(({ name = '', value = Buffer.alloc(0) }) => ({ name, value })),
-      timestamp: baseTime + (createTimeDeltaMillis ?? 0),
-    }));
-    if (left <= 0) return yield { records, end };
-    yield { records, end: { offset, epoch } };
+      key,
+      value,
+      headers: headers.length === 0 ? [] : headers.map(({ name, value }) => ({ name, value: bufferOf(value) })),
+      timestamp: baseTime + createTimeDeltaMillis.toNumber(),
+    });
   }
+  yield { records, end };
 }
 
-/** The bytes of the first records of a `RecordSet`, which are a `RecordSet` too. All bytes if it has another field. */
-function partLength(section: Buffer): number {
-  let at = 0;
-  for (let records = 0; records < PART_RECORDS && at < section.length; records++) {
-    if (section[at++] !== RECORD_TAG) return section.length;
-    let length = 0;
-    for (let factor = 1, byte = 0x80; byte & 0x80; factor *= 0x80) {
-      if (factor > section.length) return section.length;
-      byte = section[at++] ?? 0;
-      length += (byte & 0x7f) * factor;
-    }
-    at += length;
+/** The next record of a `RecordSet`, after any unknown fields. */
+function nextRecord(section: Reader): Decoded | undefined {
+  while (section.pos < section.len) {
+    const tag = section.tag();
+    if (tag === RECORD_TAG) return StoredRecord.decode(section, section.size()) as unknown as Decoded;
+    section.skipType(tag & 7, 0, tag >>> 3);
   }
-  return at;
+  return undefined;
+}
+
+function bufferOf(bytes: Buffer | []): Buffer {
+  return Array.isArray(bytes) ? Buffer.alloc(0) : bytes;
 }
 
 function checksum({ topicId, partition }: Partition, batch: Buffer): number {

@@ -1,30 +1,62 @@
-import { loadPackageDefinition } from '@grpc/grpc-js';
-import { fromJSON, type MessageTypeDefinition } from '@grpc/proto-loader';
+// @grpc/proto-loader only generates the types. At run time it would build a descriptor of each, which slows the start.
+import { makeClientConstructor, type MethodDefinition } from '@grpc/grpc-js';
+import protobuf from 'protobufjs/light.js';
 import type { ProtoGrpcType } from './generated/client.ts';
 import { DESCRIPTORS } from './generated/descriptors.ts';
 
-// The options are those with which package.json generates the types. A number cannot hold 64 bits.
-const descriptors = JSON.parse(DESCRIPTORS);
-const definition = fromJSON(descriptors, {
-  longs: String,
-  enums: String,
-  defaults: true,
-  oneofs: true,
-});
-const packages = loadPackageDefinition(definition) as unknown as ProtoGrpcType;
+type V1 = ProtoGrpcType['thalweg']['v1'];
+type Rpc = ProtoGrpcType['google']['rpc'];
 
-export const v1: ProtoGrpcType['thalweg']['v1'] = packages.thalweg.v1;
-export const rpc: ProtoGrpcType['google']['rpc'] = packages.google.rpc;
+/** Those with which package.json generates the types. A number cannot hold 64 bits. */
+const OPTIONS = { longs: String, enums: String, defaults: true, oneofs: true };
 
-interface StoredRecord {
-  key?: Buffer;
-  value?: Buffer;
-  headers: { name?: string; value?: Buffer }[];
-  createTimeDeltaMillis?: number;
+const root = protobuf.Root.fromJSON(JSON.parse(DESCRIPTORS));
+
+/** Replaces invalid UTF-8, so that the name of one header cannot make a whole batch unreadable. */
+export class Reader extends protobuf.BufferReader {
+  override stringVerify(): string {
+    return this.string();
+  }
 }
 
-const { RecordSet, Record, RecordHeader } = descriptors.nested.thalweg.nested.v1.nested;
+export const v1 = Object.fromEntries(
+  (root.lookup('thalweg.v1') as protobuf.Namespace).nestedArray
+    .filter((each) => each instanceof protobuf.Service)
+    .map((service) => [service.name, clientOf(service)]),
+) as unknown as Pick<V1, Extract<keyof V1, `${string}Service`>>;
 
-/** Takes half the time of `v1.RecordSet`, because it creates no default values and no string for each time. */
-export const storedRecords = fromJSON({ nested: { RecordSet, Record, RecordHeader } }, { longs: Number, arrays: true })
-  .RecordSet as MessageTypeDefinition<object, { records: StoredRecord[] }>;
+export const rpc = {
+  Status: codecOf(root.lookupType('google.rpc.Status')),
+  ErrorInfo: codecOf(root.lookupType('google.rpc.ErrorInfo')),
+} as { [Name in keyof Rpc]: Pick<Rpc[Name], 'serialize' | 'deserialize'> };
+
+/** Records skip the conversion to and from plain objects, which would copy each of them. */
+export const RecordSet = root.lookupType('thalweg.v1.RecordSet');
+export const StoredRecord = root.lookupType('thalweg.v1.Record');
+
+function codecOf(type: protobuf.Type) {
+  return {
+    serialize: (message: object) => type.encode(type.fromObject(message)).finish() as Buffer,
+    deserialize: (bytes: Buffer) => type.toObject(type.decode(new Reader(bytes)), OPTIONS),
+  };
+}
+
+function clientOf(service: protobuf.Service) {
+  const methods = service.methodsArray.map((method): [string, MethodDefinition<object, object>] => {
+    const { name, requestStream = false, responseStream = false } = method;
+    const request = codecOf(service.lookupType(method.requestType));
+    const response = codecOf(service.lookupType(method.responseType));
+    const definition = {
+      path: `/${service.fullName.slice(1)}/${name}`,
+      originalName: name.charAt(0).toLowerCase() + name.slice(1),
+      requestStream,
+      responseStream,
+      requestSerialize: request.serialize,
+      requestDeserialize: request.deserialize,
+      responseSerialize: response.serialize,
+      responseDeserialize: response.deserialize,
+    };
+    return [name, definition];
+  });
+  return makeClientConstructor(Object.fromEntries(methods), service.name);
+}
