@@ -9,7 +9,7 @@ import { PartitionWorker, type Work } from './partition-worker.ts';
 import { partitionKey, type Partition, type Position, type RecordMetadata, type TopicPartition } from './records.ts';
 
 /** What an assignment needs of its member. */
-export interface Member extends Pick<Work, 'handle' | 'takesSignal'> {
+export interface Member extends Pick<Work, 'monitor' | 'stopping' | 'takesSignal' | 'handle' | 'onHandlerFailure'> {
   /** Identifies the next commit. */
   stamp(): { memberId: string; memberEpoch: string; sequence: number };
   /** The coordinator has rejected a commit, because the partitions are no longer the member's. */
@@ -54,8 +54,11 @@ export class Assignment {
       group: String(this.options.group),
       from: this.options.from,
       committed: (signal) => this.#committed(partition, signal),
+      monitor: this.member.monitor,
+      stopping: this.member.stopping,
       takesSignal: this.member.takesSignal,
       handle: this.member.handle,
+      onHandlerFailure: (error) => this.isLost || this.member.onHandlerFailure(error),
       commit: () => this.#commitMarked(),
       commitsEnded: () => this.#lastCommit,
       onFailure: (error) => this.isLost || this.member.onFailure(error),

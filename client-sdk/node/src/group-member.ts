@@ -224,8 +224,11 @@ export class GroupMember<K, V> {
 
   #newAssignment(): Assignment {
     return new Assignment(this.cluster, this.options, {
+      monitor: this.#monitor,
+      stopping: this.#stopping,
       takesSignal: () => this.#takesSignal,
-      handle: (record, abort) => this.#handle(record, abort),
+      handle: (record, signal) => this.#call(deserialize(record, this.options), signal),
+      onHandlerFailure: (error) => this.#failed.abort(error),
       stamp: () => ({ memberId: this.#memberId, memberEpoch: this.#memberEpoch, sequence: ++this.#commitSequence }),
       onLost: (error) => {
         this.#lose(error);
@@ -263,21 +266,6 @@ export class GroupMember<K, V> {
   #autoCommit(): void {
     if (this.options.autoCommit === false || this.#assignment.isCommitting) return;
     this.#assignment.commit().catch((error: unknown) => isRecoverable(error) || this.#failed.abort(error));
-  }
-
-  async #handle(record: ConsumerRecord, abort: AbortController): Promise<boolean> {
-    if (this.#stopping.aborted) return false;
-    const assignment = this.#assignment;
-    const run = this.#monitor.begin(record, abort);
-    try {
-      await this.#monitor.call(run, () => this.#call(deserialize(record, this.options), abort.signal));
-      return !abort.signal.aborted;
-    } catch (error) {
-      if (!assignment.isLost) this.#failed.abort(error);
-      return false;
-    } finally {
-      this.#monitor.end(run);
-    }
   }
 
   #call(record: ConsumerRecord<K, V>, signal: AbortSignal): unknown {

@@ -4,6 +4,7 @@ import type { Cluster } from './cluster.ts';
 import { hasReason, ThalwegError, warn } from './errors.ts';
 import { waitUnless } from './event-loop.ts';
 import { RecordsExpired } from './expiry.ts';
+import type { HandlerMonitor } from './handler-monitor.ts';
 import { PartitionReader, type End, type SeekTarget } from './partition-reader.ts';
 import type { ConsumerRecord, Partition, Position } from './records.ts';
 
@@ -12,11 +13,15 @@ export interface Work {
   readonly group: string;
   /** The application's choice, with which it accepts the loss of expired records. */
   readonly from: End | undefined;
+  readonly monitor: HandlerMonitor;
+  /** No handler may start once it is aborted. */
+  readonly stopping: AbortSignal;
   /** Whether the handler gets the signal, which must then be its own for each record. */
   takesSignal(): boolean;
   committed(signal: AbortSignal): Promise<Position | undefined>;
-  /** False if the record was not processed. */
-  handle(record: ConsumerRecord, abort: AbortController): Promise<boolean>;
+  /** Returns or throws what the handler does. */
+  handle(record: ConsumerRecord, signal: AbortSignal): unknown;
+  onHandlerFailure(error: unknown): void;
   /** Commits the marked positions. */
   commit(): Promise<void>;
   /** Resolves when the commits that have begun are over. */
@@ -140,6 +145,7 @@ export class PartitionWorker {
 
   async #handleFetch(signal: AbortSignal): Promise<void> {
     const { slice } = this.cluster;
+    const { monitor, stopping } = this.work;
     // The worker ends once a record's controller is aborted.
     const shared = this.work.takesSignal() ? undefined : new AbortController();
     // A member that cannot commit may have lost the partition, so it does not read on.
@@ -150,9 +156,19 @@ export class PartitionWorker {
       }
       if (signal.aborted) return;
       if (!record) continue;
-      const isDone = await this.work.handle(record, (this.#handler = shared ?? new AbortController()));
-      this.#handler = undefined;
-      if (!isDone) return void this.stop();
+      if (stopping.aborted) return void this.stop();
+      const abort = (this.#handler = shared ?? new AbortController());
+      const run = monitor.begin(record, abort);
+      try {
+        await monitor.call(run, () => this.work.handle(record, abort.signal));
+      } catch (error) {
+        this.work.onHandlerFailure(error);
+        return void this.stop();
+      } finally {
+        monitor.end(run);
+        this.#handler = undefined;
+      }
+      if (abort.signal.aborted) return void this.stop();
     }
   }
 
