@@ -6,8 +6,9 @@
 #   run.sh --scenarios latency,large-1kb-* --tries 5   selected scenarios; --list prints their names, and all take hours
 #   run.sh --systems thalweg,nats --scenarios produce  against NATS JetStream; needs nats-server on the PATH
 #   run.sh --systems thalweg,indexed,nats --scenarios 'key-*'          calls by key, and the cost of the key index
-#   run.sh interfaces                                  Node.js, commands, copies and single calls; needs kcat, nats-server
+#   run.sh interfaces --report docs/performance.md     Node.js, commands, copies and single calls; needs kcat, nats-server
 #                                                      and `npm ci` in deploy/benchmark/node
+#   run.sh --systems thalweg,release --scenarios calls selected scenarios against the latest release
 #   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      the cost of TLS and ACLs
 #   run.sh --systems secured,kafka-tls --scenarios large-1kb-12p       both systems with TLS
 #   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both systems
@@ -33,9 +34,7 @@ build_node_client() { (cd "$1/client-sdk/node" && npm ci --silent && npm run --s
 
 if [ "${1:-}" = interfaces ]; then
   shift
-  [[ " $* " = *" --systems"* ]] || set -- "$@" --systems thalweg,kafkajs,confluent,kcat,nats
-  [[ " $* " = *" --scenarios"* ]] || set -- "$@" --scenarios key_calls,node,commands,copies,calls,busy
-  without_kafka=yes
+  set -- --interfaces "$@"
 fi
 
 if [ "${BENCHMARK_BUILD:-yes}" != no ]; then
@@ -58,7 +57,7 @@ if [ "${1:-}" = --micro ]; then
   exec "$java" -cp "$modules/benchmarks/jmh/target/classes:$modules/benchmarks/jmh/target/lib/*" org.openjdk.jmh.Main "$@"
 fi
 
-if [[ " $* " = *" regression "* && " $* " != *" --release"* && " $* " != *" --help "* ]]; then
+if [[ " $* " =~ [\ ,=](regression|release)[\ ,] && " $* " != *" --release"* && " $* " != *" --help "* ]]; then
   read -r version commit _ < <(tail -n1 "$home/deploy/compatibility/releases.txt")
   "$home/deploy/compatibility.sh" --prepare "$version"
   release=$("$home/deploy/compatibility.sh" --directory "$version")
@@ -69,7 +68,9 @@ if [[ " $* " = *" regression "* && " $* " != *" --release"* && " $* " != *" --he
   set -- "$@" --release "$release"
 fi
 
-[[ " $* " = *" regression "* || -n ${without_kafka:-} ]] || "$home/deploy/benchmark/get-kafka.sh" "$kafka"
+if [[ ! " $* " =~ \ (regression|--interfaces)\  || " $* " =~ [\ ,=]kafka[\ ,-] ]]; then
+  "$home/deploy/benchmark/get-kafka.sh" "$kafka"
+fi
 
 exec "$java" -Xmx256m -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp "$modules/benchmarks/core/target/classes:$modules/benchmarks/core/target/lib/*" \
   io.thalweg.benchmark.app.BenchmarkCommand --home "$home" --kafka "$kafka" "$@"

@@ -16,6 +16,7 @@ import io.thalweg.benchmark.plan.Catalogue;
 import io.thalweg.benchmark.plan.Plan;
 import io.thalweg.benchmark.plan.Scenario;
 import io.thalweg.benchmark.plan.Step;
+import io.thalweg.benchmark.report.InterfacePage;
 import io.thalweg.benchmark.report.Page;
 import io.thalweg.benchmark.report.Results;
 import io.thalweg.benchmark.report.Tables;
@@ -36,6 +37,11 @@ import picocli.CommandLine.Option;
         subcommands = {CloudCommand.class, CompareCommand.class, RegressionCommand.class},
         description = "Compare Thalweg with other systems on the same machine, with the same records.")
 final class BenchmarkCommand implements Callable<Integer> {
+    private static final List<String> INTERFACE_SYSTEMS =
+            List.of("thalweg", "indexed", "kafkajs", "confluent", "kcat", "nats");
+    private static final List<String> INTERFACE_SECTIONS =
+            List.of("key_calls", "key_index", "node", "commands", "copies", "calls", "busy");
+
     @Mixin
     final RunOptions options = new RunOptions();
 
@@ -46,11 +52,16 @@ final class BenchmarkCommand implements Callable<Integer> {
     private boolean published;
 
     @Option(
+            names = "--interfaces",
+            description = "measure the other interfaces beside their peers; --report writes only their section")
+    private boolean interfaces;
+
+    @Option(
             names = "--systems",
             paramLabel = "S",
             split = ",",
             description = "any of thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered, tiered-small,"
-                    + " validated, full-registry, indexed, http, unary, kafkajs, confluent, kcat"
+                    + " validated, full-registry, indexed, http, unary, kafkajs, confluent, kcat, release"
                     + " (default: thalweg,kafka)")
     private @Nullable List<String> systems;
 
@@ -92,6 +103,9 @@ final class BenchmarkCommand implements Callable<Integer> {
                     .forEach(each -> System.out.println(each.name() + "\t" + each.title()));
             return 0;
         }
+        if (interfaces) {
+            options.defaultToNoRest();
+        }
         List<Step> plan = published ? publishedPlan(catalogue) : plan(catalogue);
         Results results = noRun ? options.existingResults() : options.results();
         boolean succeeded = noRun || options.run(plan, results);
@@ -103,7 +117,9 @@ final class BenchmarkCommand implements Callable<Integer> {
                     .flatMap(system -> system.notes().stream())
                     .forEach(System.out::println);
         }
-        if (report != null) {
+        if (report != null && interfaces) {
+            new InterfacePage(results).write(report);
+        } else if (report != null) {
             Page page = new Page(results, catalogue.all());
             page.write(report, caveat);
             if (report.toRealPath().equals(options.home().toRealPath().resolve("docs/performance.md"))) {
@@ -126,8 +142,9 @@ final class BenchmarkCommand implements Callable<Integer> {
     }
 
     private List<Step> plan(Catalogue catalogue) {
-        List<SystemUnderTest> chosen = systems(systems == null ? List.of("thalweg", "kafka") : systems);
-        return Plan.of(catalogue, options.scenarios(List.of()), chosen, options.tries());
+        List<String> defaults = interfaces ? INTERFACE_SYSTEMS : List.of("thalweg", "kafka");
+        List<String> scenarios = options.scenarios(interfaces ? INTERFACE_SECTIONS : List.of());
+        return Plan.of(catalogue, scenarios, systems(systems == null ? defaults : systems), options.tries());
     }
 
     private List<SystemUnderTest> systems(List<String> names) {
@@ -152,11 +169,12 @@ final class BenchmarkCommand implements Callable<Integer> {
                     case "kafkajs" -> PeerSystem.kafkaJs(thalweg, options.home());
                     case "confluent" -> PeerSystem.confluent(thalweg, options.home());
                     case "kcat" -> PeerSystem.kcat(thalweg);
+                    case "release" -> options.release();
                     default ->
-                        throw new IllegalArgumentException(
-                                "unknown system " + name
-                                        + "; the systems are thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered,"
-                                        + " tiered-small, validated, full-registry, indexed, http, unary, kafkajs, confluent and kcat");
+                        throw new IllegalArgumentException("unknown system " + name
+                                + "; the systems are thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered,"
+                                + " tiered-small, validated, full-registry, indexed, http, unary, kafkajs, confluent,"
+                                + " kcat and release");
                 })
                 .toList();
     }

@@ -29,7 +29,8 @@ final class MethodNotes {
                 "Before its first try, a system runs the workload, or a similar one, in rounds of at least "
                         + timing.round(1).seconds() + " s until " + SteadyState.RULE + ". The limit is "
                         + timing.warmUp() + " s, and this list names each warm-up that reached it. If the harness"
-                        + " runs as root, the compilers have a higher priority during a warm-up.",
+                        + " runs as root, the compilers have a higher priority during a warm-up. A command or a Node.js program runs"
+                        + " once instead, with its small input.",
                 "Each measurement uses new topics, and lasts " + timing.seconds() + " s after up to " + timing.leadIn()
                         + " s of load, unless its row names a volume or a duration. Cached reads make repeated passes"
                         + " over 1 GB. Thalweg's size at rest is measured "

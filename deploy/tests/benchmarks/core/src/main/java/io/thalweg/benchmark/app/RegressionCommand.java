@@ -1,20 +1,17 @@
 package io.thalweg.benchmark.app;
 
 import io.thalweg.benchmark.cluster.ThalwegSystem;
-import io.thalweg.benchmark.cluster.Variant;
 import io.thalweg.benchmark.plan.Plan;
 import io.thalweg.benchmark.plan.Step;
 import io.thalweg.benchmark.regression.Regression;
 import io.thalweg.benchmark.report.Results;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** Measures this build and a release in turn, and compares them. */
@@ -26,19 +23,17 @@ final class RegressionCommand implements Callable<Integer> {
     @ParentCommand
     private @Nullable BenchmarkCommand parent;
 
-    @Option(names = "--release", paramLabel = "DIR", required = true, description = "the build to compare with")
-    private Path release = Path.of(".");
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         RunOptions options = Objects.requireNonNull(parent).options;
         options.requireOneJdk();
         options.defaultToNoRest();
         if (!options.scenarios(List.of()).isEmpty()) {
-            throw new IllegalArgumentException("regression has fixed scenarios; use compare to select others");
+            throw new IllegalArgumentException(
+                    "regression has fixed scenarios; use --systems thalweg,release to select others");
         }
         ThalwegSystem build = new ThalwegSystem();
-        ThalwegSystem released = new ThalwegSystem("Release", Variant.release(release));
+        ThalwegSystem released = options.release();
         List<Step> plan = new ArrayList<>(
                 Plan.of(options.catalogue(), Regression.SCENARIOS, List.of(build, released), options.tries()));
         plan.addAll(Plan.of(options.catalogue(), Regression.UNRELEASED, List.of(build), 1));

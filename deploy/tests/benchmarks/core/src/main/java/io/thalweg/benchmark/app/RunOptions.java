@@ -4,6 +4,8 @@ import io.thalweg.benchmark.cluster.Fleet;
 import io.thalweg.benchmark.cluster.KafkaSystem;
 import io.thalweg.benchmark.cluster.Site;
 import io.thalweg.benchmark.cluster.SystemUnderTest;
+import io.thalweg.benchmark.cluster.ThalwegSystem;
+import io.thalweg.benchmark.cluster.Variant;
 import io.thalweg.benchmark.load.Disk;
 import io.thalweg.benchmark.load.DiskRate;
 import io.thalweg.benchmark.plan.Catalogue;
@@ -66,7 +68,7 @@ final class RunOptions {
             paramLabel = "N",
             scope = ScopeType.INHERIT,
             description = "seconds after each saturated write in which the store's deferred work is counted"
-                    + " (default: 64, quick and regression: 0)")
+                    + " (default: 64, quick, interfaces and regression: 0)")
     private @Nullable Integer rest;
 
     @Option(
@@ -124,6 +126,13 @@ final class RunOptions {
     @Option(names = "--keep", scope = ScopeType.INHERIT, description = "keep the directories of the brokers")
     private boolean keep;
 
+    @Option(
+            names = "--release",
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            description = "the build of the system 'release' (default: run.sh builds the latest release)")
+    private @Nullable Path release;
+
     @Option(names = "--home", paramLabel = "DIR", required = true, description = "root of the checkout")
     private Path home = Path.of(".");
 
@@ -138,6 +147,13 @@ final class RunOptions {
 
     KafkaSystem kafka() {
         return new KafkaSystem(kafka);
+    }
+
+    ThalwegSystem release() {
+        if (release == null) {
+            throw new IllegalArgumentException("a comparison with a release needs --release");
+        }
+        return new ThalwegSystem("Release", Variant.release(release));
     }
 
     Catalogue catalogue() {

@@ -104,7 +104,7 @@ final class Runner {
         boolean isLong = scenario.section().needsNewBrokers() || scenario.section() == Section.DAY;
         for (int left = isLong ? 1 : 2; left > 0 && !abandoned.contains(anyTry); left--) {
             try {
-                fleet.retain(reused(remaining));
+                fleet.retain(reused(remaining), scenario.kind());
                 warmUp(step, remaining);
                 log(label + ": " + summary(scenario, measure(step)));
                 return true;
@@ -198,7 +198,7 @@ final class Runner {
                 Map<Metric, Double> figures = new EnumMap<>(Metric.class);
                 fleet.run(system, workload, figures);
                 log(label(system, scenario) + ": " + summary(scenario, figures));
-                if (state.add(figures)) {
+                if (scenario.section().runsPrograms() || state.add(figures)) {
                     return true;
                 }
             }

@@ -100,7 +100,11 @@ public final class Fleet implements AutoCloseable {
     /** Writes the dirty pages of earlier jobs, and waits until all processes are idle or the limit has passed. */
     public void awaitIdle(Duration limit) throws InterruptedException {
         Disk.sync();
-        CpuTime.awaitIdle(pids(), limit);
+        CpuTime.awaitIdle(pids(), clusterCount(), limit);
+    }
+
+    private synchronized int clusterCount() {
+        return clusters.size();
     }
 
     private synchronized List<Long> pids() {
@@ -149,7 +153,6 @@ public final class Fleet implements AutoCloseable {
         }
     }
 
-    /** No system uses the target of a mirror, so {@link #retain} stops it before the next step. */
     private String otherBootstrap(SystemUnderTest system, Workload workload) throws IOException, InterruptedException {
         if (workload.kind() == Workload.Kind.MIRROR) {
             return cluster(mirrorTarget).bootstrap(0);
@@ -170,10 +173,16 @@ public final class Fleet implements AutoCloseable {
         freeBytes = disk.getUsableSpace();
     }
 
-    /** Stops all clusters and load generators that these systems do not use. */
-    public synchronized void retain(List<SystemUnderTest> systems) throws IOException {
+    /**
+     * Stops all clusters and load generators that these systems do not use.
+     *
+     * @param next the kind of the next job; only a mirror keeps the target of the previous one
+     */
+    public synchronized void retain(List<SystemUnderTest> systems, Workload.Kind next) throws IOException {
         for (BrokerSetup setup : List.copyOf(clusters.keySet())) {
-            if (systems.stream().noneMatch(system -> system.brokers().equals(setup))) {
+            boolean isTarget = next == Workload.Kind.MIRROR && setup.equals(mirrorTarget);
+            if (!isTarget
+                    && systems.stream().noneMatch(system -> system.brokers().equals(setup))) {
                 stop(setup);
             }
         }

@@ -43,7 +43,9 @@ public final class ThalwegSystem implements SystemUnderTest, BrokerSetup {
 
     @Override
     public List<String> notes() {
-        return List.of("Thalweg syncs a record to disk before it acknowledges it.");
+        List<String> notes = new ArrayList<>(List.of("Thalweg syncs a record to disk before it acknowledges it."));
+        variant.version().ifPresent(version -> notes.add(title + " is Thalweg " + version + ", with its own clients."));
+        return notes;
     }
 
     @Override

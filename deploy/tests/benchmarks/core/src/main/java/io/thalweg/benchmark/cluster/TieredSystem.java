@@ -14,7 +14,7 @@ public final class TieredSystem implements SystemUnderTest, BrokerSetup {
     private final Workload.Kind kind;
 
     private TieredSystem(String title, Workload.Kind kind, List<String> jvmOptions) {
-        this.plain = new ThalwegSystem(title, new Variant(null, false, Map.of(), jvmOptions));
+        this.plain = new ThalwegSystem(title, new Variant(null, Map.of(), jvmOptions));
         this.kind = kind;
     }
 

@@ -1,33 +1,37 @@
 package io.thalweg.benchmark.cluster;
 
 import io.thalweg.benchmark.load.Programs;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A build of Thalweg with its settings.
  *
- * @param build a checkout with a built distribution, or null for this checkout
- * @param ownClient whether the client library also comes from that build
+ * @param build a checkout with a built distribution, which also provides the clients, or null for this checkout
  * @param settings of the brokers
  * @param jvmOptions of the brokers
  */
-public record Variant(@Nullable Path build, boolean ownClient, Map<String, String> settings, List<String> jvmOptions) {
+public record Variant(@Nullable Path build, Map<String, String> settings, List<String> jvmOptions) {
     /** This checkout with its defaults. */
-    public static final Variant DEFAULT = new Variant(null, false, Map.of(), List.of());
+    public static final Variant DEFAULT = new Variant(null, Map.of(), List.of());
 
     static final String NODE_LOAD = "deploy/benchmark/node";
 
     private static final String LIBRARIES = "cli/target/thalweg/lib";
+    private static final Pattern CLI_JAR = Pattern.compile(".*thalweg-cli-([0-9].*)\\.jar");
 
-    /** The brokers of a release, with the Java client of this checkout. */
     public static Variant release(Path build) {
-        return new Variant(build.toAbsolutePath(), false, Map.of(), List.of());
+        return new Variant(build.toAbsolutePath(), Map.of(), List.of());
     }
 
     /**
@@ -59,13 +63,28 @@ public record Variant(@Nullable Path build, boolean ownClient, Map<String, Strin
             throw new IllegalArgumentException(
                     libraries(build) + " does not exist; run mvn -DskipTests package in " + build);
         }
-        return new Variant(build, true, settings, jvmOptions);
+        return new Variant(build, settings, jvmOptions);
     }
 
     /** In 0.6.0, the command line is below client-sdk. */
     private static Path libraries(Path build) {
         return build.resolve(Files.isDirectory(build.resolve("deploy/cli")) ? "deploy" : "client-sdk")
                 .resolve(LIBRARIES);
+    }
+
+    /** Returns the version of another build, which is part of the names of its jars. */
+    Optional<String> version() {
+        if (build == null) {
+            return Optional.empty();
+        }
+        try (Stream<Path> jars = Files.list(libraries(build))) {
+            return jars.map(jar -> CLI_JAR.matcher(String.valueOf(jar.getFileName())))
+                    .filter(Matcher::matches)
+                    .map(name -> name.group(1))
+                    .findFirst();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(build + " has no built distribution", e);
+        }
     }
 
     Path launcher(Site site) {
@@ -79,7 +98,7 @@ public record Variant(@Nullable Path build, boolean ownClient, Map<String, Strin
 
     String loadClassPath(Site site) {
         Path target = site.modules().resolve("benchmarks/core/target");
-        String client = ownClient && build != null ? libraries(build) + "/*:" : "";
+        String client = build != null ? libraries(build) + "/*:" : "";
         return target.resolve("classes") + ":" + client + target.resolve("lib") + "/*";
     }
 }

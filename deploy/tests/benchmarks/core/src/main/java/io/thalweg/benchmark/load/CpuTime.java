@@ -12,7 +12,10 @@ import java.util.concurrent.TimeUnit;
 /** The CPU time of processes and threads. One that has ended counts as zero. */
 public final class CpuTime {
     private static final long INTERVAL_MILLIS = 250;
-    private static final double MAX_IDLE_CPUS = 0.25;
+    private static final double MAX_EXTRA_CPUS = 0.1;
+
+    /** What the heartbeats and probes of three idle brokers may use. */
+    private static final double IDLE_CLUSTER_CPUS = 0.15;
 
     private CpuTime() {}
 
@@ -32,14 +35,14 @@ public final class CpuTime {
     }
 
     /** Waits until these processes together use little CPU time, or until the limit has passed. */
-    public static void awaitIdle(Collection<Long> pids, Duration limit) throws InterruptedException {
+    public static void awaitIdle(Collection<Long> pids, int clusters, Duration limit) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         double cpus;
         do {
             long before = ticks(pids);
             TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
             cpus = (ticks(pids) - before) / ProcFormat.TICKS_PER_SECOND / (INTERVAL_MILLIS / 1e3);
-        } while (cpus > MAX_IDLE_CPUS && System.nanoTime() - deadline < 0);
+        } while (cpus > clusters * IDLE_CLUSTER_CPUS + MAX_EXTRA_CPUS && System.nanoTime() - deadline < 0);
     }
 
     /** Sets the nice value of the JIT compiler threads of these processes. Only root can lower it. */

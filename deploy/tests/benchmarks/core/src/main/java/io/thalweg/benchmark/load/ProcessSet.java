@@ -95,7 +95,7 @@ final class ProcessSet {
     }
 
     void awaitIdle(Duration limit) throws InterruptedException {
-        CpuTime.awaitIdle(job.brokers().values(), limit);
+        CpuTime.awaitIdle(job.brokers().values(), 1, limit);
     }
 
     /** Returns the size of a broker's reachable objects in MB. This pauses the broker for a full garbage collection. */

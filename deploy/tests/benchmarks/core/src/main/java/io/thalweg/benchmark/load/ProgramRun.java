@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +85,7 @@ final class ProgramRun {
     }
 
     private Map<Metric, Double> nodeRead(String mode) throws IOException, InterruptedException {
-        Backlog.write(driver, job.workload());
+        fill();
         Map<Metric, Double> results = node(mode, "");
         expected.requireSame((long) printed(1), (long) printed(2));
         return results;
@@ -130,7 +131,7 @@ final class ProgramRun {
     }
 
     private Map<Metric, Double> consume(boolean json) throws IOException, InterruptedException {
-        Backlog.write(driver, job.workload());
+        fill();
         Usage used = programs.isThalweg()
                 ? thalweg("consume", topic.name(), "--max", count, json ? List.of("-o", "json") : List.of())
                 : kcat("-C", "-q", "-o", "beginning", "-c", count, json ? List.of("-J") : List.of());
@@ -150,7 +151,7 @@ final class ProgramRun {
     }
 
     private Map<Metric, Double> backup() throws IOException, InterruptedException {
-        Backlog.write(driver, job.workload());
+        fill();
         Path store = directory.resolve("store");
         Usage create = thalweg("backup", "create", store, "--topic", topic.name());
         Usage verify = execute(launcher(), "backup", "verify", store);
@@ -164,7 +165,7 @@ final class ProgramRun {
     }
 
     private Map<Metric, Double> copy() throws IOException, InterruptedException {
-        Backlog.write(driver, job.workload());
+        fill();
         Usage used = thalweg("topic", "copy", topic.name(), "copy-" + topic.name(), "--partitions", topic.partitions());
         checkCopy();
         return figures(used);
@@ -177,7 +178,7 @@ final class ProgramRun {
     }
 
     private Map<Metric, Double> mirror() throws IOException, InterruptedException {
-        Backlog.write(driver, job.workload());
+        fill();
         String to = programs.otherBootstrap();
         try (Driver target = driver.connect(to)) {
             target.awaitBrokers(job.brokers().size());
@@ -192,8 +193,15 @@ final class ProgramRun {
                     topic.name(),
                     "--until-end");
             expected.requireIn(target, topic);
+            target.deleteTopic(topic.name());
             return figures(used);
         }
+    }
+
+    /** The program must not share the CPUs with work that the writes have left behind. */
+    private void fill() throws InterruptedException {
+        Backlog.write(driver, job.workload());
+        processes.awaitIdle(Duration.ofSeconds(1));
     }
 
     private Path launcher() {

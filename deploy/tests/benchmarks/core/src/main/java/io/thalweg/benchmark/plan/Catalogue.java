@@ -361,11 +361,11 @@ public final class Catalogue {
     public List<Scenario> warmUps(Step step) {
         Scenario measured = step.scenario();
         List<String> names = switch (measured.section()) {
-            case SUSTAINED, IDLE, RESTART, START, STORED, SCALE, TIER_TRANSFER, TIER_SEGMENTS, COPIES -> List.of();
+            case SUSTAINED, IDLE, RESTART, START, STORED, SCALE, TIER_TRANSFER, TIER_SEGMENTS -> List.of();
             case FAILOVER, IDLE_CONSUMER, LATENCY, BUSY -> List.of(PACED);
             case SINGLE ->
                 named(List.of(PACED)).get(0).runsOn(step.system())
-                        ? List.of(PACED, measured.name())
+                        ? List.of(PACED, measured.name().replace("-fsync", ""))
                         : List.of(measured.name());
             case LONG_SINGLE -> List.of(PACED, SINGLE);
             case DAY, RETENTION -> List.of("large-1kb-12p");
@@ -383,8 +383,7 @@ public final class Catalogue {
                             case ASYNC_APPEND -> APPEND + "-async";
                             default -> APPEND;
                         });
-            // Each program starts cold, so this only warms up the brokers.
-            case NODE, COMMANDS -> List.of(measured.name().replace("-large", "-small"));
+            case NODE, COMMANDS, COPIES -> List.of(measured.name().replace("-large", "-small"));
             case CALLS -> List.of(measured.kind() == Kind.QUEUE_CALLS ? "one-job-16" : "one-transaction-16");
             case PRODUCE, PRODUCE_LARGE, QUEUES, KEY_INDEX -> List.of(measured.name());
         };

@@ -18,7 +18,7 @@ public enum Section {
     KEY_INDEX("Produce with 100,000 keys, with and without the key index (16 KB, linger 5 ms)"),
     NODE("A Node.js process, with records of 100 B; the rate excludes its start"),
     COMMANDS("The commands produce and consume, with lines of 100 B"),
-    COPIES("Commands that copy a topic with one replica and records of 1 KB; a mirror's target has just started"),
+    COPIES("Commands that copy a topic with one replica and records of 1 KB"),
     CALLS("One record of 100 B per transaction, or per call of a queue"),
     BUSY("Latency of 100 records/s beside saturated consumers in the same process, linger 0"),
     RETENTION("Produce with 256 KB batches while retention deletes records"),
@@ -178,6 +178,11 @@ public enum Section {
             case NODE, COMMANDS, COPIES, CALLS, BUSY -> true;
             default -> false;
         };
+    }
+
+    /** Whether each try starts a process. It never becomes steady, so its warm-up is one run with a small input. */
+    public boolean runsPrograms() {
+        return this == NODE || this == COMMANDS || this == COPIES;
     }
 
     /** Whether its scenarios write gigabytes during the measurement. */

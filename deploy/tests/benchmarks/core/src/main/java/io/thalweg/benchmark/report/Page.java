@@ -66,7 +66,7 @@ public final class Page {
             memory includes a larger young generation, and a cleaner buffer of 128 MiB.""";
     private static final String SETUP_BIAS = """
             Thalweg's size at rest is measured after its garbage collection.""";
-    private static final String WARM_UP_BIAS = """
+    static final String WARM_UP_BIAS = """
             Some figures may understate a system, because it was not steady after its warm-up. The data file
             names them.""";
     private static final String KAFKA_CLIENT = """

@@ -154,6 +154,11 @@ record PageTable(List<Row> rows) {
 
     /** Returns the table in Markdown, or a sentence if it has no rows. */
     String text(Results results) {
+        return text(results, "Thalweg", "Kafka").orElse("The published run did not include these measurements.");
+    }
+
+    /** Returns the table with these titles of its columns, unless it has no rows. */
+    Optional<String> text(Results results, String first, String second) {
         StringBuilder body = new StringBuilder();
         for (Row row : rows) {
             String ours = row.cell(results, row.ours);
@@ -167,7 +172,8 @@ record PageTable(List<Row> rows) {
             }
         }
         return body.isEmpty()
-                ? "The published run did not include these measurements."
-                : "| Measurement | Thalweg | Kafka | Thalweg vs. Kafka |\n|---|---:|---:|---|\n" + body;
+                ? Optional.empty()
+                : Optional.of(Markdown.row(List.of("Measurement", first, second, first + " vs. " + second))
+                        + "|---|---:|---:|---|\n" + body);
     }
 }

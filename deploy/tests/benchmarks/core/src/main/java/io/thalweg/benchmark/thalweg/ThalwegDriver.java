@@ -91,7 +91,12 @@ class ThalwegDriver implements Driver {
 
     @Override
     public void deleteTopic(String topic) {
-        client.admin().undo().deleteTopic(topic, ChangeOption.NOW).join();
+        try {
+            client.admin().undo().deleteTopic(topic, ChangeOption.NOW).join();
+        } catch (NoSuchMethodError withoutUndo) {
+            // A comparison runs this class with the client of 0.6.0, whose deletions are final.
+            client.admin().deleteTopic(topic).join();
+        }
     }
 
     @Override

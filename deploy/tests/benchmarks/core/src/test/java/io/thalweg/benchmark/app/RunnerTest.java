@@ -12,6 +12,7 @@ import io.thalweg.benchmark.load.LoadProcess;
 import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.plan.Catalogue;
 import io.thalweg.benchmark.plan.Plan;
+import io.thalweg.benchmark.plan.Scenario;
 import io.thalweg.benchmark.plan.Step;
 import io.thalweg.benchmark.plan.Timing;
 import io.thalweg.benchmark.report.Results;
@@ -100,9 +101,13 @@ final class RunnerTest {
 
     private boolean run(Results results, int tries, boolean late, String... scenarios)
             throws IOException, InterruptedException {
-        Site site = new Site(directory, directory, Path.of(System.getProperty("java.home")), "1g", false);
         List<Step> plan =
                 Plan.of(catalogue, List.of(scenarios), List.of(new FakeSystem(directory.resolve("jobs"))), tries);
+        return run(results, plan, late);
+    }
+
+    private boolean run(Results results, List<Step> plan, boolean late) throws IOException, InterruptedException {
+        Site site = new Site(directory, directory, Path.of(System.getProperty("java.home")), "1g", false);
         try (Fleet fleet = new Fleet(site, false)) {
             return new Runner(fleet, catalogue, new Timing(3, 0, 1, 0), results, "").run(plan, () -> late);
         }
@@ -127,6 +132,18 @@ final class RunnerTest {
         assertThat(results.has("Fake", 1, "produce-1kb-12p-zstd")).isFalse();
         assertThat(results.median("Fake", "large-100b-1p", Metric.RECORDS_PER_SECOND))
                 .isEqualTo(7);
+    }
+
+    @Test
+    void shouldWarmUpAProgramWithOneRunOfItsSmallInput() throws IOException, InterruptedException {
+        Scenario large = catalogue.named(List.of("backup-large")).getFirst();
+        FakeSystem system = new FakeSystem(directory.resolve("jobs"));
+        List<Step> plan = List.of(new Step(large, system, 1), new Step(large, system, 2));
+
+        assertThat(run(new Results(directory.resolve("results.tsv")), plan, false))
+                .isTrue();
+
+        assertThat(Files.readAllLines(system.jobs())).containsExactly("backup-small", "backup-large", "backup-large");
     }
 
     @Test

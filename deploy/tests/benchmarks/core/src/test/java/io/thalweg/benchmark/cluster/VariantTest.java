@@ -23,7 +23,7 @@ final class VariantTest {
         Files.createDirectories(build.resolve(module + "/target/thalweg/lib"));
 
         assertThat(Variant.parse("a.b=1,2  -Dc=d " + build, Path.of("elsewhere")))
-                .isEqualTo(new Variant(build, true, Map.of("a.b", "1,2"), List.of("-Dc=d")));
+                .isEqualTo(new Variant(build, Map.of("a.b", "1,2"), List.of("-Dc=d")));
         assertThat(Variant.parse("", build).build()).isEqualTo(build);
     }
 

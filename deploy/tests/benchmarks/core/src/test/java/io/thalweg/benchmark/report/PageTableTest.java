@@ -61,6 +61,8 @@ final class PageTableTest {
                         .toList());
         page.write(directory.resolve("page.md"), "");
         new CloudPage(new Results(tries.resolveSibling(CloudPage.DATA_FILE))).write(directory.resolve("page.md"));
+        new InterfacePage(new Results(tries.resolveSibling(InterfacePage.DATA_FILE)))
+                .write(directory.resolve("page.md"));
         page.writeReadme(directory.resolve("README.md"));
 
         assertThat(tables(HOME.resolve("docs/performance.md"))).isEqualTo(tables(directory.resolve("page.md")));
@@ -70,7 +72,7 @@ final class PageTableTest {
 
     private static List<String> tables(Path page) throws IOException {
         return Arrays.stream(Files.readString(page).split("\n\n", -1))
-                .filter(block -> block.contains("| Thalweg vs. Kafka |") || block.contains("| Thalweg's collector |"))
+                .filter(block -> block.contains("| Measurement |") || block.contains("| Thalweg's collector |"))
                 .flatMap(String::lines)
                 .toList();
     }

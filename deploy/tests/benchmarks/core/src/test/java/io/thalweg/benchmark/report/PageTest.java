@@ -169,6 +169,32 @@ final class PageTest {
         assertThat(directory.resolve("page/chart.svg")).hasContent(chart);
     }
 
+    @Test
+    void shouldCompareEachInterfaceWithItsPeerAndKeepTheOtherSections() throws IOException {
+        for (int attempt = 1; attempt <= 3; attempt++) {
+            results.add("Thalweg", attempt, "command-consume-large", Map.of(Metric.PROGRAM_CPU_SECONDS, 3.0));
+            results.add("kcat", attempt, "command-consume-large", Map.of(Metric.PROGRAM_CPU_SECONDS, 1.5));
+            results.add("Thalweg", attempt, "one-job-16", Map.of(Metric.RECORDS_PER_CPU_SECOND, 900.0));
+            results.add("Release", attempt, "one-job-16", Map.of(Metric.RECORDS_PER_CPU_SECOND, 300.0));
+        }
+        results.note(Note.METHOD, "kcat 1.7 uses the Kafka port.");
+        results.note(Note.METHOD, "Method.");
+
+        new InterfacePage(results).write(file);
+
+        assertThat(Files.readString(file))
+                .startsWith(OLD_PAGE)
+                .containsSubsequence(
+                        "| Thalweg vs. kcat |",
+                        "| `command-consume-large` (1,000,000 records), program CPU-s | 3.00 (3.00–3.00) |",
+                        "2.0 (2.0–2.0) times worse",
+                        "| Thalweg vs. Release |",
+                        "3.0 (3.0–3.0) times better",
+                        "- kcat 1.7 uses")
+                .doesNotContain("NATS", "Node.js", "Method.");
+        assertThat(directory.resolve("page/interfaces.tsv")).hasSameTextualContentAs(directory.resolve("results.tsv"));
+    }
+
     /** Each step reports the number of its try for every figure of its section. */
     private void addPublishedPlan() throws IOException {
         for (Step step : Plan.published(catalogue, new KafkaSystem("4"), 3)) {
