@@ -327,8 +327,17 @@ final class ClientServices {
 
     private BindableService fetch(String listenerName) {
         LeaderHints hints = new LeaderHints(sources.view(), listenerName, self());
-        return new FetchEndpoint(new FetchParts(
-                sources.view(), sources.partitions(), hints, listener, readers, fileMoves, sources.memory(), timer));
+        return new FetchEndpoint(
+                new FetchParts(
+                        sources.view(),
+                        sources.partitions(),
+                        hints,
+                        listener,
+                        readers,
+                        fileMoves,
+                        sources.memory(),
+                        timer),
+                sources.groups().access().handOvers());
     }
 
     private BindableService admin(String listenerName) {

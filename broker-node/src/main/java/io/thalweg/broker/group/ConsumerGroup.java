@@ -346,11 +346,10 @@ final class ConsumerGroup {
                 .forEach(partition -> commit(partition, START, decision));
     }
 
-    private FenceQuestion.@Nullable Client kafkaOwner(PartitionId partition) {
+    private @Nullable String kafkaOwner(PartitionId partition) {
         return members.values().stream()
                 .filter(member -> member.origin().sendsHeartbeats() && member.holds(partition))
-                .map(member -> new FenceQuestion.Client(
-                        member.origin().clientId(), member.origin().host()))
+                .map(member -> member.origin().clientId())
                 .findAny()
                 .orElse(null);
     }

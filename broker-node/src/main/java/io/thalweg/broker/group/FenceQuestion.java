@@ -1,31 +1,36 @@
 package io.thalweg.broker.group;
 
 import io.thalweg.broker.coordinator.SplitGate.Fence;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.Split;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a leader about a consumer at this position. With an unset fence, it asks only for the partition's end.
+ * Asks a leader about a consumer at this position.
  *
- * @param owner the Kafka client that has owned the partition for {@code ownedMillis} without a commit, or null
+ * @param clientId of the consumer, if its requests are of interest
  */
 public record FenceQuestion(
-        Fence fence, long position, @Nullable Client owner, long ownedMillis) {
-
-    /** All that a member's fetches have in common with its membership. */
-    public record Client(String id, String host) {}
-
-    /** What the leader has seen of the owner. */
-    public enum Fetches {
-        UNKNOWN,
-        /** It has just asked for the end of the partition, and has fetched nothing before that end. */
-        BEGAN_AT_END,
-        BELOW_FENCE,
-        PASSED_FENCE
-    }
+        Fence fence, long position, @Nullable String clientId) {
 
     /**
      * @param drained whether no record is left between the position and the fence
-     * @param end of the partition's records; -1 if unknown
+     * @param readsBelow whether a client with that id may still be processing records from below the fence
+     * @param end of the partition's records, and at most its last stable offset
      */
-    public record Answer(boolean drained, Fetches fetches, long end) {}
+    public record Answer(boolean drained, boolean readsBelow, long start, long end) {}
+
+    /** Asks only where the partition starts and ends. */
+    public static FenceQuestion bounds(PartitionId partition) {
+        return new FenceQuestion(new Fence(partition, Split.UNSET), 0, null);
+    }
+
+    /** Has the replicas give this offset to the client if it asks for the end of the partition. */
+    public static FenceQuestion handOver(PartitionId partition, long offset, String clientId) {
+        return new FenceQuestion(new Fence(partition, Split.UNSET), offset, clientId);
+    }
+
+    public boolean isHandOver() {
+        return !fence.isSet() && clientId != null;
+    }
 }

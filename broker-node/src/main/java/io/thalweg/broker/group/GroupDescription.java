@@ -1,6 +1,7 @@
 package io.thalweg.broker.group;
 
 import io.thalweg.metadata.model.PartitionId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -31,6 +32,19 @@ public record GroupDescription(
     /** How many members it has, of either kind. */
     public int size() {
         return classic == null ? members.size() : classic.members().size();
+    }
+
+    /** The client id of each assigned partition's owner. */
+    public Map<PartitionId, String> owners() {
+        Map<PartitionId, String> owners = new HashMap<>();
+        members.forEach(member -> member.assigned()
+                .keySet()
+                .forEach(partition -> owners.put(partition, member.origin().clientId())));
+        if (classic != null) {
+            classic.members()
+                    .forEach(member -> member.owned().forEach(partition -> owners.put(partition, member.clientId())));
+        }
+        return owners;
     }
 
     /** How many reported records have outlasted a listener's default retries by far. */

@@ -485,7 +485,7 @@ public final class GroupShard {
         return groups.containsKey(id) || classic.ids().contains(id);
     }
 
-    private ConsumerGroup group(GroupId id) {
+    ConsumerGroup group(GroupId id) {
         return groups.computeIfAbsent(id, name -> new ConsumerGroup(name, rights, this::nextUid, observer));
     }
 

@@ -2,10 +2,9 @@ package io.thalweg.broker.group;
 
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.metadata.model.PartitionId;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** Gives held partitions to the members of a shard's groups, other than classic ones, when their fences are passed. */
 public final class HeldGroups {
@@ -22,23 +21,35 @@ public final class HeldGroups {
 
     /** As {@link SplitHolds#onTick}. */
     public GroupDecision onTick(long nowMillis, Set<FenceQuestion> questions) {
-        return reconcile((group, _) -> group.holds().onTick(group::offsetOf, nowMillis, questions));
+        return reconcile(group -> group.holds().onTick(group::offsetOf, nowMillis, questions));
     }
 
     /** As {@link SplitHolds#onAnswers}. */
     public GroupDecision onAnswers(Map<FenceQuestion, FenceQuestion.Answer> answers) {
-        return reconcile((group, decision) -> {
-            Map<PartitionId, CommittedOffset> starts = new HashMap<>();
-            boolean released = group.holds().onAnswers(answers, group::offsetOf, starts);
-            starts.forEach((partition, offset) -> group.commit(partition, offset, decision));
-            return released;
-        });
+        return reconcile(group -> group.holds().onAnswers(answers));
     }
 
-    private GroupDecision reconcile(BiPredicate<ConsumerGroup, DecisionBuilder> released) {
+    /** Stores where held partitions begin, as far as that {@link CommittedOffset#refines} what is stored. */
+    public GroupDecision onStarts(GroupId id, Map<PartitionId, CommittedOffset> starts) {
+        var decision = new DecisionBuilder();
+        ConsumerGroup known = shard.groups().get(id);
+        if (known == null || known.holds().mayStartAtLatest()) {
+            starts.forEach((partition, start) -> {
+                TopicShape topic = shard.catalog().get(partition.topic());
+                if (topic != null
+                        && partition.index() < topic.partitions()
+                        && start.refines(shard.offset(id, partition))) {
+                    shard.group(id).commit(partition, start, decision);
+                }
+            });
+        }
+        return decision.build();
+    }
+
+    private GroupDecision reconcile(Predicate<ConsumerGroup> released) {
         var decision = new DecisionBuilder();
         for (ConsumerGroup group : shard.groups().values()) {
-            if (released.test(group, decision)) {
+            if (released.test(group)) {
                 group.reconcile(shard.catalog(), decision);
             }
         }

@@ -6,6 +6,10 @@ package io.thalweg.broker.group;
  * @param startsAtLatest without a committed offset, it begins at the end of a partition
  * @param commits it commits every record that it finishes
  */
-public record ReadingHabits(boolean startsAtLatest, boolean commits) {
-    public static final ReadingHabits UNKNOWN = new ReadingHabits(false, false);
+public record ReadingHabits(boolean declared, boolean startsAtLatest, boolean commits) {
+    public static final ReadingHabits UNKNOWN = new ReadingHabits(false, false, false);
+
+    public ReadingHabits(boolean startsAtLatest, boolean commits) {
+        this(true, startsAtLatest, commits);
+    }
 }

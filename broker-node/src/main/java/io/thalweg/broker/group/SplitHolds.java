@@ -4,16 +4,14 @@ import io.thalweg.broker.coordinator.SplitGate;
 import io.thalweg.broker.coordinator.SplitGate.Fence;
 import io.thalweg.broker.coordinator.SplitGate.Hold;
 import io.thalweg.broker.coordinator.TopicShape;
-import io.thalweg.broker.group.FenceQuestion.Fetches;
 import io.thalweg.metadata.model.PartitionId;
-import io.thalweg.metadata.model.Split;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,10 +25,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>its committed offset in the parent has reached the fence;
  *   <li>the parent's leader finds no record between that offset and the fence, as after aborts, retention or
  *       compaction;
- *   <li>its members are about to begin at the parent's end, or the leader has seen a Kafka client begin there. The
- *       children then begin where they ended when they were first held; or
- *   <li>a member that may never commit has owned the parent for {@link #UNCOMMITTED_MILLIS} without a commit,
- *       and without a fetch below the fence that its leader knows of.
+ *   <li>its members have declared that they begin at the parent's end; or
+ *   <li>a member that may never commit has owned the parent for {@link #UNCOMMITTED_MILLIS} without a commit, while
+ *       the leader kept answering that no client with its id is busy below the fence.
  * </ul>
  *
  * <p>A fence stays passed until the group has no members, and only then can its offsets be reset. Nothing is stored: a
@@ -44,10 +41,9 @@ public final class SplitHolds {
     public static final long STALL_MILLIS = 60_000;
 
     private static final long MAX_QUESTION_INTERVAL_MILLIS = 10_000;
-    /** How long a first commit waits for the leader to tell where a Kafka client began. */
-    private static final long BEGINNING_MILLIS = 3_000;
 
-    private static final long NEVER = Long.MAX_VALUE;
+    /** After this long without an answer, the member may be unable to read the parent. */
+    private static final long MAX_SILENCE_MILLIS = 3 * MAX_QUESTION_INTERVAL_MILLIS;
 
     /** The state for tools. */
     public record Summary(List<Hold> holds, int stalled) {
@@ -59,29 +55,25 @@ public final class SplitHolds {
         private long position = -1;
         private long movedAtMillis;
         private long askAtMillis;
-        private long ownedSinceMillis = NEVER;
-        private long quietSinceMillis;
-        private long askedOwnedMillis = -1;
-        private boolean beginning;
-        private boolean fetchesBelow;
-        private boolean readBelow;
+        private long askedMillis;
+        private long answeredMillis;
+        private long quietSinceMillis = Long.MAX_VALUE;
         private boolean stalled;
     }
 
     private final Supplier<Set<PartitionId>> owned;
-    private final Function<PartitionId, FenceQuestion.@Nullable Client> kafkaOwners;
-
-    /** Where the held partitions without a committed offset ended when their leaders were first asked. */
-    private final Map<PartitionId, Long> ends = new HashMap<>();
+    private final Function<PartitionId, @Nullable String> kafkaOwners;
 
     private final Set<Fence> passed = new HashSet<>();
     private final Map<Fence, Wait> waits = new LinkedHashMap<>();
     private List<Hold> holds = List.of();
     private ReadingHabits habits = ReadingHabits.UNKNOWN;
 
-    /** @param owned returns the partitions that members may be processing */
-    public SplitHolds(
-            Supplier<Set<PartitionId>> owned, Function<PartitionId, FenceQuestion.@Nullable Client> kafkaOwners) {
+    /**
+     * @param owned returns the partitions that members may be processing
+     * @param kafkaOwners returns the client id of a partition's owner, if that is a Kafka client
+     */
+    public SplitHolds(Supplier<Set<PartitionId>> owned, Function<PartitionId, @Nullable String> kafkaOwners) {
         this.kafkaOwners = kafkaOwners;
         this.owned = owned;
     }
@@ -91,11 +83,14 @@ public final class SplitHolds {
         habits = declared;
     }
 
+    boolean mayStartAtLatest() {
+        return !habits.declared() || habits.startsAtLatest();
+    }
+
     /** The group has no members. */
     public void clear() {
         passed.clear();
         waits.clear();
-        ends.clear();
         holds = List.of();
         habits = ReadingHabits.UNKNOWN;
     }
@@ -132,14 +127,8 @@ public final class SplitHolds {
         holds = List.copyOf(found);
         passed.retainAll(current);
         waits.keySet().retainAll(holds.stream().map(Hold::fence).collect(Collectors.toSet()));
-        holds.forEach(hold -> waits.computeIfAbsent(hold.fence(), fence -> {
-            var wait = new Wait();
-            wait.beginning = !isPosition(offsets.apply(fence.parent())) && !isPosition(offsets.apply(hold.partition()));
-            return wait;
-        }));
-        Set<PartitionId> held = holds.stream().map(Hold::partition).collect(Collectors.toSet());
-        ends.keySet().retainAll(held);
-        return held;
+        holds.forEach(hold -> waits.computeIfAbsent(hold.fence(), _ -> new Wait()));
+        return holds.stream().map(Hold::partition).collect(Collectors.toSet());
     }
 
     /**
@@ -163,41 +152,23 @@ public final class SplitHolds {
             if (!fence.isSet()) {
                 continue;
             }
-            boolean isOwned = taken.contains(fence.parent());
-            if (wait.beginning && (isOwned || isPosition(offset))) {
-                long ownedMillis = nowMillis - Math.min(wait.ownedSinceMillis, nowMillis);
-                wait.beginning =
-                        !wait.readBelow && ownedMillis < BEGINNING_MILLIS && kafkaOwners.apply(fence.parent()) != null;
-            }
-            boolean counts = isOwned && (wait.beginning || mayNeverCommit(offset));
-            wait.ownedSinceMillis = counts ? Math.min(wait.ownedSinceMillis, nowMillis) : NEVER;
-            if (!counts || wait.fetchesBelow || wait.ownedSinceMillis == nowMillis) {
-                wait.quietSinceMillis = nowMillis;
-            }
+            boolean counts = taken.contains(fence.parent()) && mayNeverCommit(offset);
+            boolean quiet = counts && nowMillis - wait.answeredMillis <= MAX_SILENCE_MILLIS;
+            wait.quietSinceMillis = quiet ? Math.min(wait.quietSinceMillis, nowMillis) : nowMillis;
             if (nowMillis - wait.quietSinceMillis >= UNCOMMITTED_MILLIS) {
                 passed.add(fence);
             }
             if (hasPassed(fence, offset)) {
                 released = true;
-            } else if (nowMillis >= wait.askAtMillis || (counts && wait.beginning)) {
-                long ownedMillis = counts ? nowMillis - wait.ownedSinceMillis : 0;
-                wait.askedOwnedMillis = ownedMillis;
-                var owner = counts ? kafkaOwners.apply(fence.parent()) : null;
-                questions.add(new FenceQuestion(fence, wait.position, owner, ownedMillis));
+            } else if (nowMillis >= wait.askAtMillis) {
+                questions.add(
+                        new FenceQuestion(fence, wait.position, counts ? kafkaOwners.apply(fence.parent()) : null));
+                wait.askedMillis = nowMillis;
                 wait.askAtMillis =
                         nowMillis + Math.min((nowMillis - wait.movedAtMillis) / 2, MAX_QUESTION_INTERVAL_MILLIS);
             }
         }
-        for (Hold hold : holds) {
-            if (!ends.containsKey(hold.partition()) && !isPosition(offsets.apply(hold.partition()))) {
-                questions.add(endOf(hold.partition()));
-            }
-        }
         return released;
-    }
-
-    private static FenceQuestion endOf(PartitionId partition) {
-        return new FenceQuestion(new Fence(partition, Split.UNSET), 0, null, 0);
     }
 
     private static void follow(Wait wait, long position, long nowMillis) {
@@ -210,24 +181,8 @@ public final class SplitHolds {
         wait.stalled = nowMillis - wait.movedAtMillis >= STALL_MILLIS;
     }
 
-    /**
-     * Takes the answers of leaders, and returns whether the caller must {@link #decide} again.
-     *
-     * @param starts receives offsets that the caller must commit before that
-     */
-    public boolean onAnswers(
-            Map<FenceQuestion, FenceQuestion.Answer> answers,
-            Function<PartitionId, @Nullable CommittedOffset> offsets,
-            Map<PartitionId, CommittedOffset> starts) {
-        if (holds.isEmpty()) {
-            return false;
-        }
-        for (Hold hold : holds) {
-            FenceQuestion.Answer answer = answers.get(endOf(hold.partition()));
-            if (answer != null && answer.end() >= 0) {
-                ends.putIfAbsent(hold.partition(), answer.end());
-            }
-        }
+    /** Takes the answers of leaders, and returns whether the caller must {@link #decide} again. */
+    public boolean onAnswers(Map<FenceQuestion, FenceQuestion.Answer> answers) {
         int before = passed.size();
         answers.forEach((question, answer) -> {
             Fence fence = question.fence();
@@ -235,13 +190,11 @@ public final class SplitHolds {
             if (wait == null || !fence.isSet() || wait.position != question.position()) {
                 return;
             }
-            if (question.owner() != null && question.owner().equals(kafkaOwners.apply(fence.parent()))) {
-                wait.fetchesBelow = answer.fetches() == Fetches.BELOW_FENCE;
-                wait.readBelow |= wait.fetchesBelow || answer.fetches() == Fetches.PASSED_FENCE;
-                // The question may be another group's, which has owned the partition for longer.
-                boolean own = wait.askedOwnedMillis == question.ownedMillis();
-                if (own && answer.fetches() == Fetches.BEGAN_AT_END && !wait.readBelow) {
-                    beginAtEnds(fence, offsets, starts);
+            // The question may be another group's.
+            if (Objects.equals(question.clientId(), kafkaOwners.apply(fence.parent()))) {
+                wait.answeredMillis = wait.askedMillis;
+                if (answer.readsBelow()) {
+                    wait.quietSinceMillis = wait.askedMillis;
                 }
             }
             if (answer.drained()) {
@@ -249,25 +202,6 @@ public final class SplitHolds {
             }
         });
         return passed.size() > before;
-    }
-
-    /** Does nothing while the end of one of the partitions is unknown. */
-    private void beginAtEnds(
-            Fence fence,
-            Function<PartitionId, @Nullable CommittedOffset> offsets,
-            Map<PartitionId, CommittedOffset> starts) {
-        Map<PartitionId, CommittedOffset> found = new HashMap<>();
-        for (Hold hold : holds) {
-            if (hold.fence().equals(fence) && !isPosition(offsets.apply(hold.partition()))) {
-                Long end = ends.get(hold.partition());
-                if (end == null) {
-                    return;
-                }
-                found.put(hold.partition(), new CommittedOffset(end, -1, "", true));
-            }
-        }
-        starts.putAll(found);
-        passed.add(fence);
     }
 
     public Summary summary() {
@@ -279,9 +213,7 @@ public final class SplitHolds {
     }
 
     private boolean hasPassed(Fence fence, @Nullable CommittedOffset offset) {
-        Wait wait = waits.get(fence);
-        boolean committed = offset != null && offset.offset() >= fence.offset();
-        return passed.contains(fence) || (committed && (wait == null || !wait.beginning));
+        return passed.contains(fence) || (offset != null && offset.offset() >= fence.offset());
     }
 
     /** A member that begins at the end of an idle partition has nothing to commit. */

@@ -1,7 +1,5 @@
 package io.thalweg.broker.kafka;
 
-import io.thalweg.broker.group.FenceQuestion;
-import io.thalweg.broker.group.GroupText;
 import io.thalweg.broker.rpc.authorization.Caller;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +8,6 @@ import thalweg.shaded.kafka.common.protocol.ApiKeys;
 
 /** One request on its way to its answer. Thread-safe. */
 public final class KafkaCall {
-    private static final int MAX_CLIENT_ID_BYTES = 249;
 
     private final KafkaConnection connection;
     private final short version;
@@ -102,12 +99,5 @@ public final class KafkaCall {
             caller.end();
         }
         over.complete(null);
-    }
-
-    /** The client as the coordinators of its groups know it. */
-    public FenceQuestion.Client client() {
-        return new FenceQuestion.Client(
-                GroupText.shortened(clientId(), MAX_CLIENT_ID_BYTES),
-                caller().actor().address());
     }
 }

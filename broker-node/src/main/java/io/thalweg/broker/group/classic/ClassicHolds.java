@@ -119,12 +119,11 @@ final class ClassicHolds {
                 .flatMap(name -> Stream.ofNullable(topics.get(name)));
     }
 
-    private FenceQuestion.@Nullable Client owner(PartitionId partition) {
+    private @Nullable String owner(PartitionId partition) {
         return members.all().stream()
                 .filter(member -> ConsumerProtocol.partitions(members.assignment(member), topics)
                         .contains(partition))
-                .map(member -> new FenceQuestion.Client(
-                        member.profile().clientId(), member.profile().host()))
+                .map(member -> member.profile().clientId())
                 .findAny()
                 .orElse(null);
     }

@@ -1,7 +1,9 @@
 package io.thalweg.broker.group.classic;
 
+import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupText;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -25,6 +27,14 @@ public record ClassicJoin(
     /** @throws IllegalArgumentException if the protocol type is too long or has control characters */
     public ClassicJoin {
         GroupText.require("a protocol type", protocolType);
+    }
+
+    /** The subscribed topics if the member is Kafka Streams; otherwise none. */
+    public Set<String> streamsTopics() {
+        boolean streams = protocolType.equals(ConsumerProtocol.TYPE)
+                && profile.protocols().stream()
+                        .anyMatch(protocol -> protocol.name().equals(ClassicDescription.STREAMS));
+        return streams ? ClassicMembers.topics(profile).orElse(Set.of()) : Set.of();
     }
 
     ClassicIdentity identity() {

@@ -308,13 +308,7 @@ public final class ClassicShard {
     /** Classic groups act on the answers at the next {@link #onHoldTick}. */
     public ClassicDecision onAnswers(Map<FenceQuestion, FenceQuestion.Answer> answers) {
         var decision = new ClassicDecision.Builder(shard.nextUid());
-        for (ClassicGroup group : groups.all()) {
-            Map<PartitionId, CommittedOffset> starts = new HashMap<>();
-            group.holds().onAnswers(answers, contextOf(group).offsets(), starts);
-            if (!starts.isEmpty()) {
-                decision.add(shard.onClassicCommit(group.id(), starts));
-            }
-        }
+        groups.all().forEach(group -> group.holds().onAnswers(answers));
         decision.add(held.onAnswers(answers));
         return decision.build();
     }

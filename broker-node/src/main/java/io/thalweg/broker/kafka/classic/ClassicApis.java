@@ -6,6 +6,7 @@ import io.thalweg.broker.group.classic.ClassicJoin;
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.runtime.group.ClassicRequests;
 import io.thalweg.broker.runtime.group.GroupListener;
 import io.thalweg.broker.runtime.group.GroupRefusal;
@@ -31,14 +32,18 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 public final class ClassicApis {
     private final ClassicRequests groups;
     private final Supplier<UUID> ids;
+    private final ImageView view;
+    private final StreamsGate streams;
 
-    private ClassicApis(ClassicRequests groups, Supplier<UUID> ids) {
-        this.groups = groups;
-        this.ids = ids;
+    private ClassicApis(KafkaParts parts) {
+        this.groups = parts.groups().classic();
+        this.ids = parts.ids();
+        this.view = parts.view();
+        this.streams = new StreamsGate(parts.groups());
     }
 
     public static void addTo(ApiTable table, KafkaParts parts) {
-        var apis = new ClassicApis(parts.groups().classic(), parts.ids());
+        var apis = new ClassicApis(parts);
         table.add(ApiKeys.JOIN_GROUP, 0, 9, JoinGroupRequestData.class, apis::join);
         table.add(ApiKeys.SYNC_GROUP, 0, 5, SyncGroupRequestData.class, apis::sync);
         table.add(ApiKeys.HEARTBEAT, 0, 4, HeartbeatRequestData.class, apis::heartbeat);
@@ -58,7 +63,13 @@ public final class ClassicApis {
                 reply.refuse(Errors.INVALID_REQUEST);
                 return;
             }
-            groups.join(join, listener.attributed(call.caller()::record, call.caller()::recordRejected));
+            var _ = streams.check(join, view.image()).thenAccept(error -> {
+                if (error == Errors.NONE) {
+                    groups.join(join, listener.attributed(call.caller()::record, call.caller()::recordRejected));
+                } else {
+                    reply.refuse(error);
+                }
+            });
         });
     }
 

@@ -119,10 +119,14 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
             boolean resets = MissedStarts.of(call.connection()).onListOffsets(positions.partition())
                     && wanted.timestamp() == LATEST;
             Found found = find(positions, resets ? EARLIEST : wanted.timestamp(), search);
-            if (wanted.timestamp() == LATEST
-                    && !resets
+            if ((wanted.timestamp() == LATEST || wanted.timestamp() == EARLIEST)
                     && !topic.growth().splits().isEmpty()) {
-                parts.groups().fetches().onEndListed(positions.partition(), call.client(), found.offset());
+                String clientId = call.caller().client().clientId();
+                found = new Found(
+                        parts.groups()
+                                .handOvers()
+                                .answer(positions.partition(), clientId, positions.earliest(), found.offset()),
+                        -1);
             }
             if (call.isOld() && found.offset() < 0) {
                 // In version 0, a time after the last record stands for the end.

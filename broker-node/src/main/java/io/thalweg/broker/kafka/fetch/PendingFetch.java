@@ -112,7 +112,15 @@ final class PendingFetch {
         } else {
             partition.resolve(topic);
             if (!topic.growth().splits().isEmpty() && partition.isResolved()) {
-                context.parts().groups().fetches().onFetch(partition.id(), call.client(), wanted.fetchOffset());
+                context.parts()
+                        .groups()
+                        .fetches()
+                        .onFetch(
+                                partition.id(),
+                                topic.growth().splits(),
+                                call.caller().client(),
+                                System.identityHashCode(call.connection()),
+                                wanted.fetchOffset());
             }
         }
         watch(partition);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import thalweg.shaded.kafka.common.protocol.Errors;
@@ -90,6 +91,10 @@ public final class GroupCalls {
             }
         });
         return future;
+    }
+
+    <T> CompletableFuture<T> call(Consumer<GroupListener<T>> request) {
+        return ask((_, answer) -> request.accept(answer));
     }
 
     CompletableFuture<GroupDescription> describe(Caller caller, String name) {

@@ -10,6 +10,7 @@ import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.statistics.RecordEnds;
+import io.thalweg.broker.runtime.group.ChildStarts;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionId;
@@ -24,9 +25,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import thalweg.shaded.kafka.common.message.OffsetFetchRequestData;
 import thalweg.shaded.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import thalweg.shaded.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
@@ -84,7 +87,7 @@ final class OffsetFetch {
                 asked.topics() != null && !ClientSoftware.of(call.connection()).resetsAfterFetch();
         var response = new OffsetFetchResponseGroup().setGroupId(asked.groupId());
         return GroupCalls.group(caller, Operation.DESCRIBE, asked.groupId())
-                .thenCompose(group -> read(group, asked, stable))
+                .thenCompose(group -> readForOwner(group, asked, stable, caller))
                 .thenCompose(stored -> {
                     // Read after the answer: the image of a coordinator has every topic that its positions are in.
                     ClusterImage image = view.image();
@@ -100,6 +103,26 @@ final class OffsetFetch {
                 .thenApply(response::setTopics)
                 .exceptionallyCompose(problem -> loading.refine(asked.groupId(), GroupErrors.of(problem))
                         .thenApply(error -> response.setErrorCode(error.code())));
+    }
+
+    private CompletableFuture<StableOffsets> readForOwner(
+            GroupId group, OffsetFetchRequestGroup asked, boolean stable, Caller caller) {
+        ClusterImage image = view.image();
+        Set<PartitionId> existing = new HashSet<>();
+        named(asked).forEach((name, indexes) -> {
+            var topic = new NamedTopic(image.topic(name), true);
+            indexes.stream()
+                    .flatMap(index -> Stream.ofNullable(topic.partition(index)))
+                    .forEach(existing::add);
+        });
+        return new ChildStarts(parts.groups(), calls::call, group, caller.client())
+                .prepare(existing, image)
+                .thenCompose(starts -> read(group, asked, stable).thenApply(stored -> {
+                    var offsets = new TreeMap<>(stored.offsets());
+                    offsets.values().removeIf(offset -> offset.firstEnd().isPresent());
+                    starts.forEach(offsets::putIfAbsent);
+                    return new StableOffsets(offsets, stored.unstable());
+                }));
     }
 
     private CompletableFuture<StableOffsets> read(GroupId group, OffsetFetchRequestGroup asked, boolean stable) {

@@ -14,6 +14,7 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.LoadPending;
+import io.thalweg.broker.runtime.group.HandOvers;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.ErrorReason;
@@ -39,11 +40,13 @@ public final class FetchEndpoint implements BindableService {
     private static final Logger LOG = LoggerFactory.getLogger(FetchEndpoint.class);
 
     private final FetchParts parts;
+    private final HandOvers handOvers;
     private final PartitionNames names;
     private final OpenCount subscriptions = new OpenCount(MOST_SUBSCRIPTIONS);
 
     /** Creates the service. */
-    public FetchEndpoint(FetchParts parts) {
+    public FetchEndpoint(FetchParts parts, HandOvers handOvers) {
+        this.handOvers = handOvers;
         this.parts = parts;
         this.names = new PartitionNames(parts.view());
     }
@@ -87,23 +90,31 @@ public final class FetchEndpoint implements BindableService {
 
     private void listOffsets(ListOffsetsRequest request, StreamObserver<ListOffsetsResponse> client) {
         TopicCheck rights = new TopicCheck(Caller.current(), Operation.DESCRIBE);
+        String clientId = Caller.current().client().clientId();
         OffsetLookup lookup = new OffsetLookup(parts.partitions(), parts.hints());
-        parts.readers().execute(() -> listOffsets(request, client, rights, lookup));
+        parts.readers().execute(() -> listOffsets(request, client, rights, clientId, lookup));
     }
 
     private void listOffsets(
             ListOffsetsRequest request,
             StreamObserver<ListOffsetsResponse> client,
             TopicCheck rights,
+            String clientId,
             OffsetLookup lookup) {
         try {
             PartitionId partition =
                     names.resolve(rights, request.getTopicId(), request.getTopic(), request.getPartition());
-            client.onNext(lookup.answer(partition, request));
+            ListOffsetsResponse found = lookup.answer(partition, request);
+            if (!request.hasTimeMillis() && !request.hasCountFrom()) {
+                long offset = handOvers.answer(partition, clientId, found.getLogStart(), found.getOffset());
+                found = found.toBuilder().setOffset(offset).build();
+            }
+            client.onNext(found);
             client.onCompleted();
         } catch (LoadPending pending) {
             if (!((ServerCallStreamObserver<?>) client).isCancelled()) {
-                pending.onProgress(() -> parts.readers().execute(() -> listOffsets(request, client, rights, lookup)));
+                pending.onProgress(
+                        () -> parts.readers().execute(() -> listOffsets(request, client, rights, clientId, lookup)));
             }
         } catch (RejectedException e) {
             fail(e, client);

@@ -18,6 +18,7 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.rpc.admin.OperatorLog;
 import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.runtime.group.ChildStarts;
 import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.GroupRefusal;
@@ -185,9 +186,9 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
             Set<PartitionId> partitions = GroupMessages.partitions(request.getPartitionsList());
             var asked = rights.freshTopics(Operation.DESCRIBE, partitions, existing)
                     .thenCompose(allowed -> existing.ofPresentTopics(partitions));
-            return asked.thenCompose(present -> stableOffsets(group, partitions).thenApply(offsets -> {
-                var found = new TreeMap<>(offsets);
-                found.values().removeIf(offset -> !offset.isPosition());
+            var starts =
+                    new ChildStarts(groups, calls::call, group, Caller.current().client());
+            return asked.thenCompose(present -> positions(starts, partitions).thenApply(found -> {
                 // Without partitions, all positions of the group are asked for.
                 if (!partitions.isEmpty()) {
                     found.keySet().retainAll(present);
@@ -198,6 +199,18 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
                         .build();
             }));
         });
+    }
+
+    private CompletableFuture<SortedMap<PartitionId, CommittedOffset>> positions(
+            ChildStarts children, Set<PartitionId> partitions) {
+        return children.prepare(partitions, view.image())
+                .thenCompose(starts -> stableOffsets(children.group(), partitions)
+                        .thenApply(offsets -> {
+                            var found = new TreeMap<>(offsets);
+                            found.values().removeIf(offset -> !offset.isPosition());
+                            starts.forEach(found::putIfAbsent);
+                            return found;
+                        }));
     }
 
     /** A consumer must not start from an offset that an open transaction may still replace. */

@@ -71,7 +71,7 @@ public final class GroupMessages {
                 new MemberOrigin(join.getClientId(), from.address(), session, from.user(), roles, null),
                 new TopicSubscription(new TreeSet<>(join.getTopicsList()), join.getTopicPattern(), assignor),
                 newMember,
-                new ReadingHabits(join.getStartsAtLatest(), join.getCommits())));
+                new ReadingHabits(join.hasCommits(), join.getStartsAtLatest(), join.getCommits())));
     }
 
     public static Map<PartitionId, CommittedOffset> offsets(Collection<OffsetCommit> commits) throws RejectedException {

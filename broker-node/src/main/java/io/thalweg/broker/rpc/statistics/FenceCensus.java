@@ -27,17 +27,31 @@ public record FenceCensus(Supplier<ClusterImage> images, Function<Broker, Broker
         ClusterImage image = images.get();
         Map<BrokerId, List<FenceQuestion>> asked = new HashMap<>();
         Map<BrokerId, CountRecordsRequest.Builder> requests = new HashMap<>();
+        Map<BrokerId, CountRecordsRequest.Builder> notices = new HashMap<>();
         for (FenceQuestion question : questions) {
             Partition parent = image.partition(question.fence().parent());
-            BrokerId leader = parent == null ? null : parent.leader();
-            if (parent != null && leader != null && image.broker(leader) != null) {
-                asked.computeIfAbsent(leader, _ -> new ArrayList<>()).add(question);
-                requests.computeIfAbsent(leader, _ -> CountRecordsRequest.newBuilder())
-                        .addPartitionUids(parent.uid().value())
-                        .addOffsets(question.position())
-                        .addFences(encode(question));
+            if (parent == null) {
+                continue;
+            }
+            // A follower may be the leader by the time that the client asks.
+            for (BrokerId replica : parent.replicas()) {
+                boolean leads = replica.equals(parent.leader());
+                if ((leads || question.isHandOver()) && image.broker(replica) != null) {
+                    if (leads) {
+                        asked.computeIfAbsent(replica, _ -> new ArrayList<>()).add(question);
+                    }
+                    (leads ? requests : notices)
+                            .computeIfAbsent(replica, _ -> CountRecordsRequest.newBuilder())
+                            .addPartitionUids(parent.uid().value())
+                            .addOffsets(question.position())
+                            .addFences(encode(question));
+                }
             }
         }
+        notices.forEach((follower, request) -> {
+            var _ = reports.apply(Objects.requireNonNull(image.broker(follower)))
+                    .count(request.build());
+        });
         Map<BrokerId, CompletableFuture<CountRecordsResponse>> calls = new HashMap<>();
         requests.forEach((leader, request) -> calls.put(
                 leader,
@@ -47,10 +61,12 @@ public record FenceCensus(Supplier<ClusterImage> images, Function<Broker, Broker
             answers.forEach((leader, answer) -> {
                 for (int at = 0; at < answer.getFencesCount(); at++) {
                     CountRecordsResponse.Fence told = answer.getFences(at);
-                    var fetches = FenceQuestion.Fetches.valueOf(told.getFetches());
-                    found.put(
-                            Objects.requireNonNull(asked.get(leader)).get(at),
-                            new FenceQuestion.Answer(told.getDrained(), fetches, told.getEnd()));
+                    if (told.getEnd() >= 0) {
+                        found.put(
+                                Objects.requireNonNull(asked.get(leader)).get(at),
+                                new FenceQuestion.Answer(
+                                        told.getDrained(), told.getReadsBelow(), told.getStart(), told.getEnd()));
+                    }
                 }
             });
             return found;
@@ -60,9 +76,7 @@ public record FenceCensus(Supplier<ClusterImage> images, Function<Broker, Broker
     private static CountRecordsRequest.Fence.Builder encode(FenceQuestion question) {
         var fence = CountRecordsRequest.Fence.newBuilder()
                 .setOffset(question.fence().offset());
-        FenceQuestion.Client owner = question.owner();
-        return owner == null
-                ? fence
-                : fence.setClientId(owner.id()).setHost(owner.host()).setOwnedMillis(question.ownedMillis());
+        String clientId = question.clientId();
+        return clientId == null ? fence : fence.setClientId(clientId);
     }
 }

@@ -1,7 +1,6 @@
 package io.thalweg.broker.rpc.statistics;
 
-import io.thalweg.broker.group.FenceQuestion;
-import io.thalweg.broker.group.FenceQuestion.Fetches;
+import io.thalweg.broker.coordinator.SplitGate.Fence;
 import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
@@ -11,7 +10,7 @@ import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
-import io.thalweg.broker.runtime.group.FenceFetches;
+import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.proto.v1.CountRecordsRequest;
@@ -44,22 +43,22 @@ final class FenceScan {
     }
 
     CountRecordsResponse.Fence answer(
-            @Nullable Partition partition, long position, CountRecordsRequest.Fence fence, FenceFetches fetches) {
-        var answer = CountRecordsResponse.Fence.newBuilder()
-                .setFetches(Fetches.UNKNOWN.name())
-                .setEnd(-1);
+            @Nullable Partition partition, long position, CountRecordsRequest.Fence fence, GroupAccess groups) {
+        var answer = CountRecordsResponse.Fence.newBuilder().setEnd(-1);
+        if (partition != null && fence.hasClientId() && fence.getOffset() < 0) {
+            groups.handOvers().expect(partition.id(), fence.getClientId(), position);
+        }
         if (partition == null
                 || !(partitions.positions(partition.id()) instanceof Outcome.Found<PartitionPositions> found)
                 || !found.value().leading()
                 || !found.value().knowsEnd()) {
             return answer.build();
         }
-        if (fence.hasClientId()) {
-            var owner = new FenceQuestion.Client(fence.getClientId(), fence.getHost());
-            answer.setFetches(fetches.of(partition.id(), owner, fence.getOffset(), fence.getOwnedMillis())
-                    .name());
-        }
-        return answer.setEnd(Math.min(found.value().recordsEnd(), found.value().lastStableOffset()))
+        return answer.setStart(found.value().earliest())
+                .setEnd(Math.min(found.value().recordsEnd(), found.value().lastStableOffset()))
+                .setReadsBelow(fence.hasClientId()
+                        && groups.fetches()
+                                .readsBelow(new Fence(partition.id(), fence.getOffset()), fence.getClientId()))
                 .setDrained(fence.getOffset() >= 0 && isDrained(found.value(), position, fence.getOffset()))
                 .build();
     }

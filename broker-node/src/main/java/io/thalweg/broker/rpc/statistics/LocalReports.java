@@ -197,8 +197,7 @@ public final class LocalReports implements BrokerReports {
             int uid = request.getPartitionUids(at);
             Partition partition = uid < 1 ? null : image.partition(new PartitionUid(uid));
             if (request.getFencesCount() > 0) {
-                counts.addFences(fences.answer(
-                        partition, request.getOffsets(at), request.getFences(at), coordinators.fetches()));
+                counts.addFences(fences.answer(partition, request.getOffsets(at), request.getFences(at), coordinators));
             } else if (partition == null || !addCount(partition.id(), request.getOffsets(at), counts)) {
                 counts.addRecords(LagTable.UNKNOWN)
                         .addLogStarts(LagTable.UNKNOWN)

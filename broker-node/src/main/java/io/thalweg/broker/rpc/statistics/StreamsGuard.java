@@ -3,6 +3,7 @@ package io.thalweg.broker.rpc.statistics;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.admin.TopicRules;
+import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
@@ -16,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,12 @@ import org.jspecify.annotations.Nullable;
  * partition, and its state stays with the former partition of each key. A silent coordinator does not object.
  */
 public record StreamsGuard(ClusterImage image, Function<Broker, BrokerReports> reports) implements TopicRules.Guard {
+    private static final int ATTEMPTS = 4;
+    private static final Executor PAUSE =
+            CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+
+    /** @param shards the coordinator partitions that have answered */
+    private record Found(boolean streams, List<Integer> shards) {}
 
     @Override
     public CompletableFuture<List<String>> check(
@@ -37,21 +46,46 @@ public record StreamsGuard(ClusterImage image, Function<Broker, BrokerReports> r
                 || after.growth().splits().size() <= before.growth().splits().size()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        Map<BrokerId, CompletableFuture<Boolean>> asked = new HashMap<>();
-        image.brokers().forEach(broker -> asked.put(broker.id(), hasStreams(reports.apply(broker), before.name(), "")));
-        return LagCensus.answered(asked)
-                .thenCompose(answers -> answers.containsValue(true)
-                        ? CompletableFuture.failedFuture(rejection(before))
-                        : CompletableFuture.completedFuture(List.<String>of()));
+        return ask(before, 1);
     }
 
-    private static CompletableFuture<Boolean> hasStreams(BrokerReports broker, String topic, String after) {
+    private CompletableFuture<List<String>> ask(Topic topic, int attempt) {
+        Map<BrokerId, CompletableFuture<Found>> asked = new HashMap<>();
+        image.brokers().forEach(broker -> asked.put(broker.id(), find(reports.apply(broker), topic.name(), "")));
+        return LagCensus.answered(asked).thenCompose(answers -> {
+            if (answers.values().stream().anyMatch(Found::streams)) {
+                return CompletableFuture.failedFuture(rejection(topic));
+            }
+            Topic coordinators = image.topic(GroupCoordinators.TOPIC);
+            long served = answers.values().stream()
+                    .flatMap(found -> found.shards().stream())
+                    .distinct()
+                    .count();
+            if (coordinators == null || served >= coordinators.partitions().size()) {
+                return CompletableFuture.completedFuture(List.of());
+            }
+            return attempt < ATTEMPTS
+                    ? CompletableFuture.supplyAsync(() -> ask(topic, attempt + 1), PAUSE)
+                            .thenCompose(next -> next)
+                    : CompletableFuture.failedFuture(new RejectedException(Failure.of(
+                            ErrorReason.ERROR_REASON_OVERLOADED,
+                            "A group coordinator did not tell whether Kafka Streams reads topic " + topic.name()
+                                    + "; try again.")));
+        });
+    }
+
+    private static CompletableFuture<Found> find(BrokerReports broker, String topic, String after) {
         var request = DescribeLagRequest.newBuilder().setTopic(topic).setAfter(after);
         return broker.groups(request.build()).thenCompose(page -> {
-            boolean found = page.getGroupsList().stream().anyMatch(GroupOffsets::getStreams);
-            return found || !page.getMore()
-                    ? CompletableFuture.completedFuture(found)
-                    : hasStreams(broker, topic, page.getGroupsList().getLast().getGroup());
+            boolean streams = page.getGroupsList().stream().anyMatch(GroupOffsets::getStreams);
+            return streams || !page.getMore()
+                    ? CompletableFuture.completedFuture(new Found(streams, page.getShardsList()))
+                    : find(broker, topic, page.getGroupsList().getLast().getGroup())
+                            .thenApply(rest -> new Found(
+                                    rest.streams(),
+                                    rest.shards().stream()
+                                            .filter(page.getShardsList()::contains)
+                                            .toList()));
         });
     }
 

@@ -1,81 +1,81 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.group.FenceQuestion.Client;
-import io.thalweg.broker.group.FenceQuestion.Fetches;
+import io.thalweg.broker.coordinator.SplitGate.Fence;
+import io.thalweg.broker.security.quota.ClientIdentity;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.Split;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Where Kafka's clients read in the topics that have splits. Their groups do not tell the coordinator where they begin,
- * or how far they are before their first commit. Clients with the same id and host count as one, which can only hide
- * that one of them began at the end. Thread-safe.
+ * Which of Kafka's clients are busy with records from below a fence. Their groups do not tell the coordinator how far
+ * they are before their first commit. A client id is busy while any of its connections is, so clients that share an id
+ * can only make each other's groups wait longer. Thread-safe.
  */
 public final class FenceFetches {
-    private static final int MAX_ENTRIES = 20_000;
+    private static final int MAX_IDS = 5_000;
+    private static final int MAX_CONNECTIONS = 16;
 
-    /** After this long without a request, the next one may be from another process. */
-    private static final long IDLE_MILLIS = 10_000;
+    /** With the coordinator's minute, this exceeds the default {@code max.poll.interval.ms}. */
+    static final long PROCESSING_MILLIS = 260_000;
 
-    /** A coordinator notices an owner up to a tick late. */
-    private static final long SLACK_MILLIS = 2_000;
+    /** Kafka's Java client fetches once ahead, and then not before the application polls again. */
+    static final int FETCHES_TO_FINISH = 3;
 
-    private static final long NONE = Long.MAX_VALUE;
+    private record Key(Fence fence, String clientId) {}
 
-    private record Key(PartitionId partition, Client client) {}
+    private record Reader(long belowMillis, int laterFetches) {}
 
-    private static final class Run {
-        private long sinceMillis;
-        private long lastMillis;
-        private long toldEnd = NONE;
-        private long lowest = NONE;
-        private long latest = NONE;
-    }
-
-    private final Map<Key, Run> runs = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Key, Map<Integer, Reader>> busy = new LinkedHashMap<>(16, 0.75f, true);
     private final LongSupplier clockMillis;
 
     public FenceFetches(LongSupplier clockMillis) {
         this.clockMillis = clockMillis;
     }
 
-    /** The client has asked for the latest offset. */
-    public synchronized void onEndListed(PartitionId partition, Client client, long end) {
-        Run run = runOf(new Key(partition, client));
-        run.toldEnd = Math.min(run.toldEnd, end);
-    }
-
-    public synchronized void onFetch(PartitionId partition, Client client, long offset) {
-        Run run = runOf(new Key(partition, client));
-        run.lowest = Math.min(run.lowest, offset);
-        run.latest = offset;
-    }
-
-    public synchronized Fetches of(PartitionId partition, Client client, long fence, long ownedMillis) {
-        Run run = runs.get(new Key(partition, client));
-        if (run == null || run.latest == NONE) {
-            return Fetches.UNKNOWN;
-        }
-        if (run.lowest < fence) {
-            return run.latest < fence ? Fetches.BELOW_FENCE : Fetches.PASSED_FENCE;
-        }
-        boolean fresh = clockMillis.getAsLong() - run.sinceMillis <= ownedMillis + SLACK_MILLIS;
-        return fresh && run.lowest >= run.toldEnd ? Fetches.BEGAN_AT_END : Fetches.UNKNOWN;
-    }
-
-    private Run runOf(Key key) {
-        long now = clockMillis.getAsLong();
-        Run run = runs.get(key);
-        if (run == null || now - run.lastMillis > IDLE_MILLIS) {
-            run = new Run();
-            run.sinceMillis = now;
-            runs.put(key, run);
-            if (runs.size() > MAX_ENTRIES) {
-                runs.remove(runs.keySet().iterator().next());
+    public synchronized void onFetch(
+            PartitionId partition, List<Split> splits, ClientIdentity client, int connection, long offset) {
+        for (Split split : splits) {
+            if (partition.index() < split.formerCount()) {
+                note(
+                        new Key(new Fence(partition, split.fenceOf(partition.index())), client.clientId()),
+                        connection,
+                        offset);
             }
         }
-        run.lastMillis = now;
-        return run;
+    }
+
+    /** @param clientId as the member has sent it */
+    public synchronized boolean readsBelow(Fence fence, String clientId) {
+        var key = new Key(fence, new ClientIdentity("", clientId, "").clientId());
+        long now = clockMillis.getAsLong();
+        return busy.getOrDefault(key, Map.of()).values().stream()
+                .anyMatch(reader -> now - reader.belowMillis() < PROCESSING_MILLIS);
+    }
+
+    private void note(Key key, int connection, long offset) {
+        if (offset < key.fence().offset()) {
+            Map<Integer, Reader> readers = busy.computeIfAbsent(key, _ -> new LinkedHashMap<>(4, 0.75f, true));
+            readers.put(connection, new Reader(clockMillis.getAsLong(), 0));
+            dropEldest(readers, MAX_CONNECTIONS);
+            dropEldest(busy, MAX_IDS);
+            return;
+        }
+        Map<Integer, Reader> readers = busy.get(key);
+        if (readers != null) {
+            readers.computeIfPresent(
+                    connection,
+                    (_, reader) -> reader.laterFetches() + 1 < FETCHES_TO_FINISH
+                            ? new Reader(reader.belowMillis(), reader.laterFetches() + 1)
+                            : null);
+        }
+    }
+
+    private static void dropEldest(Map<?, ?> map, int limit) {
+        if (map.size() > limit) {
+            map.remove(map.keySet().iterator().next());
+        }
     }
 }

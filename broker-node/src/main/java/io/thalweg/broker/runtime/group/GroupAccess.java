@@ -28,6 +28,20 @@ public interface GroupAccess {
     /** What this broker, as a leader, tells coordinators about the fetches of their members. */
     FenceFetches fetches();
 
+    /** What coordinators have told this broker, as a replica, about the new owners of its partitions. */
+    HandOvers handOvers();
+
+    FenceLeaders leaders();
+
+    /** @param offsets including those that are no positions */
+    record Ownership(Map<PartitionId, String> clientIds, Map<PartitionId, CommittedOffset> offsets) {}
+
+    /** Empty for an unknown group. */
+    void ownership(GroupId group, GroupListener<Ownership> listener);
+
+    /** For {@link ChildStarts}. */
+    void storeStarts(GroupId group, Map<PartitionId, CommittedOffset> starts, GroupListener<Boolean> listener);
+
     /** Names a new member stream. The name is unique across all listeners of this broker. */
     MemberConnection newConnection();
 

@@ -7,6 +7,7 @@ import io.thalweg.broker.group.GroupDescription;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.group.GroupShard;
+import io.thalweg.broker.group.HeldGroups;
 import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
@@ -74,6 +75,7 @@ public final class GroupCoordinators implements GroupAccess {
     private final CoordinatorMemory memory;
     private final OffsetRetention retention;
     private final FenceFetches fetches;
+    private final HandOvers handOvers;
     private volatile SavePolicy savePolicy = SavePolicy.NONE;
     private volatile FenceLeaders fenceLeaders = FenceLeaders.NONE;
 
@@ -105,6 +107,7 @@ public final class GroupCoordinators implements GroupAccess {
                 },
                 () -> image.get().counters().featureLevel() >= FeatureLevel.TRANSACTIONAL_TOPICS);
         this.fetches = new FenceFetches(clockMillis);
+        this.handOvers = new HandOvers(clockMillis);
         this.retention = new OffsetRetention(image);
         this.hosted = new HostedCoordinators<>(
                 image,
@@ -172,6 +175,34 @@ public final class GroupCoordinators implements GroupAccess {
     @Override
     public FenceFetches fetches() {
         return fetches;
+    }
+
+    @Override
+    public HandOvers handOvers() {
+        return handOvers;
+    }
+
+    @Override
+    public FenceLeaders leaders() {
+        return fenceLeaders;
+    }
+
+    @Override
+    public void ownership(GroupId group, GroupListener<Ownership> listener) {
+        route.toGroup(group, DiskUse.READ_ONLY, listener, (driver, reply) -> {
+            GroupDescription described = driver.shard().describe(group);
+            Map<PartitionId, String> owners = described == null ? Map.of() : described.owners();
+            reply.respond(Decision.NONE, new Ownership(owners, driver.shard().offsets(group, Set.of())));
+        });
+    }
+
+    @Override
+    public void storeStarts(GroupId group, Map<PartitionId, CommittedOffset> starts, GroupListener<Boolean> listener) {
+        route.toGroup(
+                group,
+                DiskUse.ofCommit(true),
+                listener,
+                (driver, reply) -> driver.respond(reply, new HeldGroups(driver.shard()).onStarts(group, starts), true));
     }
 
     @Override

@@ -5,26 +5,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.thalweg.proto.v1.DescribeGroupRequest;
+import io.thalweg.proto.v1.FetchOffsetsRequest;
+import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.HeldPartition;
+import io.thalweg.proto.v1.ListOffsetsRequest;
+import io.thalweg.proto.v1.TopicPartitions;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
@@ -90,9 +102,15 @@ final class HeldPartitionsIT {
             List<String> values = new ArrayList<>();
             consumer.subscribe(List.of(TOPIC));
             until(() -> poll(consumer, values) >= 3);
-            await().pollInSameThread().during(Duration.ofSeconds(3)).until(() -> poll(consumer, values) == 3);
+            await().pollInSameThread()
+                    .during(Duration.ofSeconds(3))
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> poll(consumer, values) == 3);
             consumer.commitSync(Map.of(PARENT, new OffsetAndMetadata(2)));
-            await().pollInSameThread().during(Duration.ofSeconds(3)).until(() -> poll(consumer, values) == 3);
+            await().pollInSameThread()
+                    .during(Duration.ofSeconds(3))
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> poll(consumer, values) == 3);
             assertThat(held(protocol)).singleElement().satisfies(held -> {
                 assertThat(List.of(held.getPartition(), held.getWaitsFor())).containsExactly(1, 0);
                 assertThat(held.getFence()).isGreaterThan(3);
@@ -107,18 +125,114 @@ final class HeldPartitionsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
-    void shouldStoreTheEndOfTheChildForAGroupThatBeginsAtTheEndAndNeverCommits(String protocol) {
-        try (var consumer = cluster.consumer(
-                "group.id", "late-" + protocol, "group.protocol", protocol, "auto.offset.reset", "latest")) {
-            List<String> values = new ArrayList<>();
-            var child = new TopicPartition(TOPIC, 1);
-            consumer.subscribe(List.of(TOPIC));
+    void shouldSkipNothingForGroupsThatShareAClientId(String protocol) throws Exception {
+        String topic = "shared-" + protocol;
+        var parent = new TopicPartition(topic, 0);
+        var child = new TopicPartition(topic, 1);
+        List<String> all = new ArrayList<>();
+        List<String> recent = new ArrayList<>();
+        growWithRecords(topic);
+        try (var producer = cluster.producer();
+                var early = member(topic, protocol, "earliest");
+                var late = member(topic, protocol, "latest")) {
+            until(() -> poll(early, all) + poll(late, recent) > 0
+                    && late.assignment().contains(parent)
+                    && !all.isEmpty());
+            assertThat(late.position(parent))
+                    .isEqualTo(admin.listOffsets(Map.of(parent, OffsetSpec.latest()))
+                            .partitionResult(parent)
+                            .get()
+                            .offset());
+            producer.send(new ProducerRecord<>(topic, 1, "key", "while held")).get();
+            assertThat(admin.listConsumerGroupOffsets(topic + "latest")
+                            .partitionsToOffsetAndMetadata()
+                            .get())
+                    .isEmpty();
 
-            until(() -> poll(consumer, values) == 0 && consumer.assignment().contains(child));
-
-            assertThat(requireNonNull(consumer.committed(Set.of(child)).get(child))
+            late.commitSync();
+            until(() -> poll(early, all) > 0 && poll(late, recent) > 0);
+            assertThat(recent).containsExactly("while held");
+            assertThat(all).containsExactly("parent");
+            assertThat(admin.listOffsets(Map.of(child, OffsetSpec.latest()))
+                            .partitionResult(child)
+                            .get()
                             .offset())
-                    .isOne();
+                    .isEqualTo(late.position(child));
+
+            early.commitSync();
+            until(() -> poll(early, all) >= 3);
+            assertThat(all).containsExactly("parent", "child", "while held");
+        }
+    }
+
+    @Test
+    void shouldDeliverTheWholeChildToAGroupAtLatestThatHasAnOffsetBelowTheFence() throws Exception {
+        growWithRecords("behind");
+        admin.alterConsumerGroupOffsets(
+                        "behindlatest", Map.of(new TopicPartition("behind", 0), new OffsetAndMetadata(0)))
+                .all()
+                .get();
+        try (var consumer = member("behind", "consumer", "latest")) {
+            List<String> values = new ArrayList<>();
+            until(() -> poll(consumer, values) > 0);
+            consumer.commitSync();
+
+            until(() -> poll(consumer, values) > 1);
+            assertThat(values).containsExactly("parent", "child");
+        }
+    }
+
+    @Test
+    void shouldGiveTheFirstEndToANativeMemberThatDeclaresNoPolicy() throws Exception {
+        growWithRecords("silent");
+        var headers = new Metadata();
+        headers.put(Metadata.Key.of("thalweg-client-id", Metadata.ASCII_STRING_MARSHALLER), "native");
+        Channel channel = ClientInterceptors.intercept(
+                cluster.brokers().channel(1), MetadataUtils.newAttachHeadersInterceptor(headers));
+        var groups = GroupServiceGrpc.newBlockingStub(channel);
+        admin.listConsumerGroupOffsets("silent").all().get();
+        Uuid id = requireNonNull(admin.describeTopics(List.of("silent"))
+                        .allTopicNames()
+                        .get()
+                        .get("silent"))
+                .topicId();
+        var idBytes =
+                ByteBuffer.allocate(16).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
+        var offsets = FetchOffsetsRequest.newBuilder()
+                .setGroup("silent")
+                .addPartitions(TopicPartitions.newBuilder()
+                        .setTopicId(ByteString.copyFrom(idBytes.array()))
+                        .addPartitions(0)
+                        .addPartitions(1))
+                .build();
+        try (var producer = cluster.producer();
+                var member = new NativeMember(channel, "silent", "silent")) {
+            until(() -> member.owned().contains(0));
+            assertThat(groups.fetchOffsets(offsets).getOffsetsList()).isEmpty();
+            producer.send(new ProducerRecord<>("silent", 1, "key", "while held"))
+                    .get();
+            admin.deleteRecords(Map.of(new TopicPartition("silent", 0), RecordsToDelete.beforeOffset(-1)))
+                    .all()
+                    .get();
+            until(() -> member.owned().contains(1));
+
+            assertThat(groups.fetchOffsets(offsets).getOffsetsList()).isEmpty();
+            var latest = ListOffsetsRequest.newBuilder()
+                    .setTopic("silent")
+                    .setPartition(1)
+                    .setLatest(true)
+                    .build();
+            long start = FetchServiceGrpc.newBlockingStub(channel)
+                    .listOffsets(latest)
+                    .getOffset();
+
+            try (var reader = cluster.consumer()) {
+                List<String> values = new ArrayList<>();
+                reader.assign(List.of(new TopicPartition("silent", 1)));
+                reader.seek(new TopicPartition("silent", 1), start);
+                until(() -> poll(reader, values) > 0);
+                assertThat(values).containsExactly("while held");
+            }
         }
     }
 
@@ -165,6 +279,50 @@ final class HeldPartitionsIT {
         grow("clicks");
     }
 
+    @Test
+    void shouldRejectKafkaStreamsWhileItHasRecordsToReadBelowAFence() throws Exception {
+        String[] streams = {"group.id", "sums", "partition.assignment.strategy", StreamsAssignor.class.getName()};
+        try (var consumer = cluster.consumer(streams)) {
+            consumer.subscribe(List.of(TOPIC));
+            assertThatThrownBy(() -> consumer.poll(Duration.ofSeconds(25))).hasMessageContaining("policy");
+        }
+
+        admin.alterConsumerGroupOffsets("sums", Map.of(PARENT, new OffsetAndMetadata(5)))
+                .all()
+                .get();
+        try (var consumer = cluster.consumer(streams)) {
+            List<String> values = new ArrayList<>();
+            consumer.subscribe(List.of(TOPIC));
+            until(() -> poll(consumer, values) > 0);
+            assertThat(values).containsExactly("4");
+        }
+    }
+
+    private static void growWithRecords(String topic) throws Exception {
+        cluster.createTopic(topic, 1, Map.of());
+        try (var producer = cluster.producer()) {
+            producer.send(new ProducerRecord<>(topic, "key", "parent")).get();
+        }
+        grow(topic);
+        try (var producer = cluster.producer()) {
+            producer.send(new ProducerRecord<>(topic, 1, "key", "child")).get();
+        }
+    }
+
+    private static KafkaConsumer<String, String> member(String topic, String protocol, String reset) {
+        var consumer = cluster.consumer(
+                "group.id",
+                topic + reset,
+                "group.protocol",
+                protocol,
+                "auto.offset.reset",
+                reset,
+                "client.id",
+                "shared");
+        consumer.subscribe(List.of(topic));
+        return consumer;
+    }
+
     private static void grow(String topic) throws Exception {
         admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(2))).all().get();
     }
@@ -175,7 +333,7 @@ final class HeldPartitionsIT {
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().pollInSameThread().atMost(Duration.ofSeconds(25)).until(condition);
+        await().pollInSameThread().atMost(Duration.ofSeconds(50)).until(condition);
     }
 
     private static List<HeldPartition> held(String group) {

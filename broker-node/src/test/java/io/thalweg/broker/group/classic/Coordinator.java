@@ -130,8 +130,7 @@ final class Coordinator {
 
     /** A second passes for the holds, and the leaders find no record left for these questions. */
     void tickHolds(Predicate<FenceQuestion> drained) {
-        tickHoldsAnswering(question -> new FenceQuestion.Answer(
-                question.fence().isSet() && drained.test(question), FenceQuestion.Fetches.UNKNOWN, -1));
+        tickHoldsAnswering(question -> new FenceQuestion.Answer(drained.test(question), false, 0, 0));
     }
 
     void tickHoldsAnswering(Function<FenceQuestion, FenceQuestion.Answer> leaders) {
@@ -139,6 +138,12 @@ final class Coordinator {
         Set<FenceQuestion> questions = new HashSet<>();
         keep(shard.onHoldTick(nowMillis, questions));
         keep(shard.onAnswers(questions.stream().collect(Collectors.toMap(question -> question, leaders))));
+    }
+
+    /** A second passes for the holds, and no leader answers. */
+    void tickHoldsUnanswered() {
+        nowMillis += 1_000;
+        keep(shard.onHoldTick(nowMillis, new HashSet<>()));
     }
 
     GroupDecision keep(GroupDecision decision) {

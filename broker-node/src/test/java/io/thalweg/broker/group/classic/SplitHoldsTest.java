@@ -3,6 +3,7 @@ package io.thalweg.broker.group.classic;
 import static io.thalweg.broker.group.classic.Coordinator.GROUP;
 import static io.thalweg.broker.group.classic.Coordinator.ORDERS;
 import static io.thalweg.broker.group.classic.Coordinator.ORDERS_0;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.coordinator.SplitGate.Fence;
@@ -11,7 +12,7 @@ import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.FenceQuestion.Answer;
-import io.thalweg.broker.group.FenceQuestion.Fetches;
+import io.thalweg.broker.group.HeldGroups;
 import io.thalweg.broker.group.OpaqueBytes;
 import io.thalweg.broker.group.ReadingHabits;
 import io.thalweg.broker.group.classic.AnyMembers.Protocol;
@@ -120,30 +121,48 @@ class SplitHoldsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HEARTBEAT", "CLASSIC"})
-    void shouldWaitWhileAKafkaClientFetchesBelowTheFenceAndNeverSkipForIt(Protocol protocol) {
+    void shouldWaitAndReportWhileAKafkaClientIsBusyBelowTheFence(Protocol protocol) {
         AnyMembers members = start(protocol, GROWN);
 
-        for (int second = 0; second < 200; second++) {
-            Fetches seen = second < 170 ? Fetches.BELOW_FENCE : Fetches.BEGAN_AT_END;
-            coordinator.tickHoldsAnswering(_ -> new Answer(false, seen, 7));
+        for (int second = 0; second < 170; second++) {
+            coordinator.tickHoldsAnswering(_ -> new Answer(false, true, 0, 20));
             assertThat(members.settle(2)).containsOnlyKeys(0);
         }
 
-        assertThat(pass(members, 2, 50)).containsOnly(0, 1);
+        assertThat(coordinator.group().holds().stalled()).isOne();
+        assertThat(pass(members, 2, 45)).containsOnly(0);
+        assertThat(pass(members, 2, 20)).containsOnly(0, 1);
         assertThat(coordinator.shard().shard().offset(GROUP, CHILD)).isNull();
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"HEARTBEAT", "CLASSIC"})
-    void shouldBeginAChildWhereItEndedWhenAKafkaClientBeganAtTheEnd(Protocol protocol) {
+    @EnumSource
+    void shouldWaitAndReportWhileTheParentHasNoLeader(Protocol protocol) {
         AnyMembers members = start(protocol, GROWN);
 
-        members.commit(0, 12);
-        coordinator.tickHoldsAnswering(_ -> new Answer(false, Fetches.UNKNOWN, 7));
-        coordinator.tickHoldsAnswering(_ -> new Answer(false, Fetches.BEGAN_AT_END, 9));
+        for (int second = 0; second < 200; second++) {
+            coordinator.tickHoldsUnanswered();
+            assertThat(members.settle(2)).containsOnlyKeys(0);
+        }
 
-        assertThat(pass(members, 2, 3)).containsOnly(0, 1);
-        assertThat(coordinator.shard().shard().offset(GROUP, CHILD)).isEqualTo(new CommittedOffset(7, -1, "", true));
+        assertThat(coordinator.group().holds().stalled()).isOne();
+        assertThat(pass(members, 2, 45)).containsOnly(0);
+        assertThat(pass(members, 2, 30)).containsOnly(0, 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepTheFirstEndOfAChildAcrossAFailoverUntilItHasAPosition(Protocol protocol) {
+        start(protocol, GROWN);
+        var position = new CommittedOffset(2, -1, "");
+
+        assertThat(store(CommittedOffset.firstEnd(7)).firstEnd()).hasValue(7);
+        coordinator.failOver(GROWN);
+        assertThat(store(CommittedOffset.firstEnd(9)).firstEnd()).hasValue(7);
+        assertThat(coordinator.group().offsets()).isEmpty();
+        assertThat(store(position)).isEqualTo(position);
+        assertThat(store(CommittedOffset.firstEnd(9))).isEqualTo(position);
+        assertThat(store(new CommittedOffset(0, -1, ""))).isEqualTo(position);
     }
 
     @Test
@@ -197,6 +216,11 @@ class SplitHoldsTest {
         assertThat(read.userData()).isEqualTo(data);
         OpaqueBytes foreign = Coordinator.bytes("no assignment");
         assertThat(ConsumerProtocol.without(foreign, (_, _) -> true)).isEqualTo(foreign);
+    }
+
+    private CommittedOffset store(CommittedOffset start) {
+        coordinator.keep(new HeldGroups(coordinator.shard().shard()).onStarts(GROUP, Map.of(CHILD, start)));
+        return requireNonNull(coordinator.shard().shard().offset(GROUP, CHILD));
     }
 
     private AnyMembers start(Protocol protocol, TopicShape topic) {
