@@ -63,13 +63,19 @@ public final class ClassicApis {
                 reply.refuse(Errors.INVALID_REQUEST);
                 return;
             }
-            var _ = streams.check(join, view.image()).thenAccept(error -> {
-                if (error == Errors.NONE) {
-                    groups.join(join, listener.attributed(call.caller()::record, call.caller()::recordRejected));
-                } else {
-                    reply.refuse(error);
-                }
-            });
+            var _ = streams.check(join, view.image())
+                    .thenAccept(error -> {
+                        if (error == Errors.NONE) {
+                            groups.join(
+                                    join, listener.attributed(call.caller()::record, call.caller()::recordRejected));
+                        } else {
+                            reply.refuse(error);
+                        }
+                    })
+                    .exceptionally(problem -> {
+                        reply.response.completeExceptionally(problem);
+                        return null;
+                    });
         });
     }
 

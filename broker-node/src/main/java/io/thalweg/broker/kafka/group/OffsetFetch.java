@@ -110,6 +110,9 @@ final class OffsetFetch {
         ClusterImage image = view.image();
         Set<PartitionId> existing = new HashSet<>();
         named(asked).forEach((name, indexes) -> {
+            if (!caller.admits(Right.topic(Operation.DESCRIBE, name))) {
+                return;
+            }
             var topic = new NamedTopic(image.topic(name), true);
             indexes.stream()
                     .flatMap(index -> Stream.ofNullable(topic.partition(index)))

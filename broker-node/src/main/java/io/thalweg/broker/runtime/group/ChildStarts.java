@@ -57,9 +57,15 @@ public record ChildStarts(GroupAccess groups, Calls calls, GroupId group, Client
                     Map<PartitionId, String> owners = known.clientIds();
                     return asked.stream().noneMatch(partition -> isCaller(owners.get(partition)))
                             ? CompletableFuture.completedFuture(Map.of())
-                            : store(topics, owners.keySet(), known.offsets())
+                            : store(ownedAmong(topics, owners), owners.keySet(), known.offsets())
                                     .thenCompose(_ -> handOver(asked, owners, known.offsets()));
                 });
+    }
+
+    private List<TopicShape> ownedAmong(List<TopicShape> topics, Map<PartitionId, String> owners) {
+        return topics.stream()
+                .filter(topic -> topic.partitionIds().anyMatch(partition -> isCaller(owners.get(partition))))
+                .toList();
     }
 
     private CompletableFuture<Boolean> store(
