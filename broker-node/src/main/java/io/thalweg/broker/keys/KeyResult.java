@@ -22,13 +22,6 @@ public record KeyResult(
         return records.isEmpty() || records.get(0).isTombstone() ? null : records.get(0);
     }
 
-    /** @param version {@link #ABSENT}, or the offset of the key's last record */
-    public boolean hasVersion(long version) {
-        return version == ABSENT
-                ? latest() == null
-                : !records.isEmpty() && records.get(0).offset() == version;
-    }
-
     /** The keys of a batch that the leader may append only if this result still holds. */
     public BatchKeys asCondition() {
         return BatchKeys.unchangedSince(hash, leaderEpoch, end);

@@ -103,7 +103,7 @@ final class HotKeysTest {
         long offset = log.append(TransactionFixtures.batch(IndexedLog.SEED, 7, 1, 0, "k=value"));
         var own = new KeyLookup(query(Kind.LATEST), new KeyVisibility(7, 1, Long.MAX_VALUE, List.of()));
         assertThat(log.run(own)).isEqualTo(Status.DONE);
-        assertThat(own.result().hasVersion(offset)).isTrue();
+        assertThat(own.result().records()).map(KeyedRecord::offset).containsExactly(offset);
 
         assertThat(log.latest("k")).isEqualTo(-1);
         log.append(ControlRecords.transactionMarker(IndexedLog.SEED, new TransactionMarker(7, 1, false)));
@@ -152,7 +152,9 @@ final class HotKeysTest {
                 .isEqualTo(unindexed);
 
         log.appendKeys(2_000);
-        assertThat(log.find(Kind.INDEXED_VERSION, "k", 0).hasVersion(unindexed)).isTrue();
+        assertThat(log.find(Kind.INDEXED_VERSION, "k", 0).records())
+                .map(KeyedRecord::offset)
+                .containsExactly(unindexed);
     }
 
     @Test
@@ -161,6 +163,8 @@ final class HotKeysTest {
         log.keepUp();
         long offset = log.append("k");
 
-        assertThat(log.find(Kind.INDEXED_VERSION, "k", 0).hasVersion(offset)).isTrue();
+        assertThat(log.find(Kind.INDEXED_VERSION, "k", 0).records())
+                .map(KeyedRecord::offset)
+                .containsExactly(offset);
     }
 }

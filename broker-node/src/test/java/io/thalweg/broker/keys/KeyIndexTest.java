@@ -27,9 +27,9 @@ final class KeyIndexTest {
         KeyResult present = log.find(KeyQuery.Kind.LATEST, "k5", 0);
         KeyResult absent = log.find(KeyQuery.Kind.LATEST, "other", 0);
 
-        assertThat(present.hasVersion(first + 1)).isTrue();
+        assertThat(present.records()).map(KeyedRecord::offset).containsExactly(first + 1);
         assertThat(present.readBytes()).isBetween(1L, 200L);
-        assertThat(absent.hasVersion(KeyResult.ABSENT)).isTrue();
+        assertThat(absent.latest()).isNull();
         assertThat(absent.readBytes()).isZero();
         assertThat(log.rows.finds()).isEqualTo(2);
     }

@@ -108,7 +108,7 @@ final class KeyLookupTest {
         end(log, 1, true);
 
         assertThat(log.run(lookup)).isEqualTo(Status.DONE);
-        assertThat(lookup.result().hasVersion(offset)).isTrue();
+        assertThat(lookup.result().records()).map(KeyedRecord::offset).containsExactly(offset);
     }
 
     @Test
@@ -142,6 +142,6 @@ final class KeyLookupTest {
         log.clean();
 
         assertThat(log.run(lookup)).isEqualTo(Status.DONE);
-        assertThat(lookup.result().hasVersion(newer)).isTrue();
+        assertThat(lookup.result().records()).map(KeyedRecord::offset).containsExactly(newer);
     }
 }
