@@ -35,7 +35,7 @@ final class BatchHeader {
     /** See {@link ErasureMarks}. */
     static final byte ERASURE_FLAG = 2;
 
-    /** With {@link #ERASURE_FLAG}: the key has moved to another partition, and consumers skip the batch. */
+    /** With {@link #ERASURE_FLAG}: the key belongs to another partition, and only copies receive the batch. */
     static final byte INHERITED_FLAG = 4;
 
     private BatchHeader() {}

@@ -92,6 +92,17 @@ public final class CopiedBatches {
         return gap(from, to, RecordBatch.NO_PRODUCER, seed, 0);
     }
 
+    /**
+     * A gap at one offset that stands for a removed batch. A mirror recognizes the batch by its append time, and a
+     * cleaner recognizes a copy by its source offset.
+     */
+    public static RecordBatch gapFor(RecordBatch removed, long offset, BatchSeed seed) {
+        long sourceOffset = removed.isCopy() ? removed.sequenceAt(offset) : RecordBatch.NO_PRODUCER;
+        RecordBatch gap = gap(offset, offset + 1, sourceOffset, seed, 0);
+        gap.stamp(offset, removed.leaderEpoch(), removed.appendTimeMillis());
+        return gap;
+    }
+
     private static RecordBatch gap(long from, long to, long sourceOffset, BatchSeed seed, long appendTimeMillis) {
         int offsets = (int) Math.min(to - from, BatchValidator.MAX_RECORDS);
         ByteBuffer bytes = bytesOf(ControlRecords.gap(seed));

@@ -41,10 +41,20 @@ public final class RecordBatches implements Iterable<RecordBatch> {
 
     /** Whether a batch from position to limit has Kafka records. Reads only headers; allocates nothing. */
     public static boolean anyWithKafkaRecords(ByteBuffer batches) {
+        return anyWithBit(batches, BatchHeader.ATTRIBUTES_OFFSET, BatchHeader.KAFKA_RECORDS_BIT);
+    }
+
+    /** The same for {@link RecordBatch#isInheritedMark}. */
+    public static boolean anyInheritedMark(ByteBuffer batches) {
+        return anyWithBit(batches, BatchHeader.FLAGS_OFFSET - 1, BatchHeader.INHERITED_FLAG);
+    }
+
+    /** @param at the position of two bytes in the header */
+    private static boolean anyWithBit(ByteBuffer batches, int at, int bit) {
         ByteBuffer view = batches.order().equals(ByteOrder.BIG_ENDIAN) ? batches : batches.duplicate();
         int start = view.position();
         while (view.limit() - start >= BatchHeader.BYTES) {
-            if ((view.getShort(start + BatchHeader.ATTRIBUTES_OFFSET) & BatchHeader.KAFKA_RECORDS_BIT) != 0) {
+            if ((view.getShort(start + at) & bit) != 0) {
                 return true;
             }
             int length = view.getInt(start + BatchHeader.LENGTH_OFFSET);

@@ -71,7 +71,7 @@ final class FetchingReader implements PartitionReader {
         while (used < data.length && bytes < CHUNK_BYTES) {
             FetchedBatch batch = FetchedBatch.at(data, used, data.length, partition);
             used += batch.length();
-            if (!batch.isControl() && !batch.isInheritedMark()) {
+            if (!batch.isControl()) {
                 RecordCursor cursor = batch.records(seed, partition, MAX_UNPACKED_BYTES);
                 cursor.keepHeaders(MAX_HEADERS, MAX_UNPACKED_BYTES);
                 var origin = new RecordOrigin(partition, batch.leaderEpoch(), batch.appendTime());

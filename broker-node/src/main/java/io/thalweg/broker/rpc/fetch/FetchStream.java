@@ -415,14 +415,21 @@ final class FetchStream implements StreamObserver<FetchCommand> {
 
     private CommittedBatches readable(
             FetchSubscription subscription, CommittedBatches stored, int maxBytes, ReadMemory memory) {
-        if (subscription.asStored() || !NativeBatches.needConversion(stored)) {
+        CommittedBatches changed = NativeBatches.withoutMarks(stored, subscription.partition());
+        if (!subscription.asStored() && NativeBatches.needConversion(stored)) {
+            changed = NativeBatches.convert(
+                    changed == null ? stored : changed,
+                    subscription.partition(),
+                    subscription.offset(),
+                    maxBytes,
+                    parts.listener());
+        }
+        if (changed == null) {
             return stored;
         }
-        CommittedBatches converted = NativeBatches.convert(
-                stored, subscription.partition(), subscription.offset(), maxBytes, parts.listener());
         // Or what came from the disk would be sent.
         memory.close();
-        return converted;
+        return changed;
     }
 
     private void refuse(FetchSubscription subscription, Refusal refusal) {

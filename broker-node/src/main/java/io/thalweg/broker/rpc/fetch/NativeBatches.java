@@ -1,6 +1,7 @@
 package io.thalweg.broker.rpc.fetch;
 
 import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.NativeConversion;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
@@ -9,8 +10,10 @@ import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.metadata.model.PartitionId;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stands between the log and native readers, which must never get Kafka records unasked: the client of the first
@@ -33,6 +36,34 @@ final class NativeBatches {
         return false;
     }
 
+    /** Replaces the erasure marks of other partitions' keys with gaps, in new memory. Null if there is none. */
+    static @Nullable CommittedBatches withoutMarks(CommittedBatches stored, PartitionId partition) {
+        boolean found = false;
+        for (ByteBuffer buffer : stored.batches()) {
+            found |= RecordBatches.anyInheritedMark(buffer);
+        }
+        if (!found) {
+            return null;
+        }
+        List<ByteBuffer> visible = new ArrayList<>();
+        for (ByteBuffer buffer : stored.batches()) {
+            for (RecordBatch batch : RecordBatches.of(buffer)) {
+                boolean hidden = batch.isInheritedMark();
+                visible.add(
+                        (hidden ? CopiedBatches.gapFor(batch, batch.baseOffset(), seed(partition)) : batch).bytes());
+            }
+        }
+        var bytes = ByteBuffer.allocate(
+                visible.stream().mapToInt(ByteBuffer::remaining).sum());
+        visible.forEach(bytes::put);
+        return stored.with(List.of(bytes.flip()), stored.nextOffset());
+    }
+
+    private static BatchSeed seed(PartitionId partition) {
+        UUID topic = partition.topic().value();
+        return new BatchSeed(topic.getMostSignificantBits(), topic.getLeastSignificantBits(), partition.index());
+    }
+
     /**
      * What was read, or the begin of it, as protobuf batches in new memory.
      *
@@ -40,9 +71,7 @@ final class NativeBatches {
      */
     static CommittedBatches convert(
             CommittedBatches stored, PartitionId partition, long offset, int maxBytes, RequestListener listener) {
-        UUID topic = partition.topic().value();
-        var seed = new BatchSeed(topic.getMostSignificantBits(), topic.getLeastSignificantBits(), partition.index());
-        var conversion = new NativeConversion(seed, offset, maxBytes, stored.bytes());
+        var conversion = new NativeConversion(seed(partition), offset, maxBytes, stored.bytes());
         addAll(stored, conversion);
         listener.onConverted(conversion.convertedRecords(), false);
         return stored.with(List.of(conversion.batches()), conversion.nextOffset());

@@ -19,6 +19,7 @@ import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchResponse;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -148,7 +149,9 @@ final class UnaryFetch {
         }
     }
 
-    private void send(CommittedBatches stored, int maxBytes, long cleanedEndBefore) {
+    private void send(CommittedBatches read, int maxBytes, long cleanedEndBefore) {
+        CommittedBatches stored =
+                isForCut() ? read : Objects.requireNonNullElse(NativeBatches.withoutMarks(read, partition), read);
         CommittedBatches data = !request.getAsStored() && NativeBatches.needConversion(stored)
                 ? NativeBatches.convert(stored, partition, request.getOffset(), maxBytes, parts.listener())
                 : stored;

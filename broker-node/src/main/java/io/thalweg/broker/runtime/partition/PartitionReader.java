@@ -232,7 +232,7 @@ public final class PartitionReader {
         return sameRole && sameEpoch(before, after);
     }
 
-    /** As {@code PartitionAccess.openFiles}. Batches of transactions may have to be rewritten, so they are left out. */
+    /** As {@code PartitionAccess.openFiles}. It leaves out transactions and marks, which may have to be rewritten. */
     public @Nullable CommittedFiles openFiles(long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode) {
         Published before = source.get();
         boolean asFollower = mode.allowsFollower() && servesAsFollower(before, offset);
@@ -245,6 +245,7 @@ public final class PartitionReader {
                 || needsTierToValidate(before, offset, positionEpoch)
                 || refusal(before, offset, positionEpoch) != null
                 || before.transactions().hasBatchesFrom(offset)
+                || offset < before.layout().erasures().markEnd()
                 || tail.read(offset, end, 1) != null) {
             return null;
         }

@@ -242,7 +242,7 @@ public final class ScanStep {
         long to = Math.min(rest.getTo(), batch.nextOffset());
         int most = Math.min(room, request.getLimit() - result.getRecordsCount());
         try {
-            if (!batch.isControl() && !batch.isInheritedMark()) {
+            if (!batch.isControl()) {
                 List<FoundRecord> found = batches.find(batch, partition, from, to, most);
                 if (found.size() == most || batches.isFull()) {
                     long last = found.get(found.size() - 1).getOffset();

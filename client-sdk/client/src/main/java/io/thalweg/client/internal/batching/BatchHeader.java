@@ -24,7 +24,6 @@ final class BatchHeader {
     static final int CODEC_MASK = 0x07;
     static final int TRANSACTIONAL_BIT = 0x10;
     static final int CONTROL_BIT = 0x20;
-    static final int INHERITED_FLAG = 4;
     static final int KAFKA_RECORDS_BIT = 1 << 8;
     /** Every other bit announces something that this version cannot read. */
     static final int KNOWN_ATTRIBUTES = CODEC_MASK | CONTROL_BIT | KAFKA_RECORDS_BIT;

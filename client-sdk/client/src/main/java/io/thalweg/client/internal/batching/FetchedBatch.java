@@ -117,11 +117,6 @@ public final class FetchedBatch {
         return (attributes() & BatchHeader.CONTROL_BIT) != 0;
     }
 
-    /** Whether the batch only tells the brokers to erase a key that has moved to another partition. */
-    public boolean isInheritedMark() {
-        return (data[start + BatchHeader.FLAGS] & BatchHeader.INHERITED_FLAG) != 0;
-    }
-
     private int attributes() {
         return header.getShort(start + BatchHeader.ATTRIBUTES);
     }

@@ -105,7 +105,7 @@ final class ChunkReader<K, V> {
             next.verify(entry.seed(), partition);
         }
         batch = next;
-        if (next.isControl() || next.isInheritedMark() || next.nextOffset() <= cursor.position()) {
+        if (next.isControl() || next.nextOffset() <= cursor.position()) {
             closeBatch();
             return;
         }
