@@ -1,9 +1,7 @@
 package io.thalweg.broker.compaction;
 
 import io.thalweg.broker.log.BatchOutline;
-import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.record.RecordBatch;
-import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -130,14 +128,18 @@ public final class Backlog {
         return new Finding(possible, gain, ratio, Math.max(0, dirtyMillis), copyBytes);
     }
 
-    /** Whether a cleaning is due only to remove the records that descendants have superseded. */
-    public static boolean isAbsorptionDue(LogicalLog log, CleaningRules rules, long copyBytes, boolean requested) {
+    /**
+     * Whether a cleaning is due only to remove the records that descendants have superseded.
+     *
+     * @param keepsOffsets whether a copy may be writing, and has not asked for a cleaning
+     */
+    public static boolean isAbsorptionDue(LogicalLog log, CleaningRules rules, long copyBytes, boolean keepsOffsets) {
         long interval =
                 Math.min(rules.config().deleteRetentionMillis(), rules.config().maxLagMillis());
         long delay = Math.max(interval, copyBytes / TOMBSTONE_BYTES_PER_MILLI);
         return rules.ageOf(log.directory().cleanedMillis()) >= delay
-                && log.isCleanable()
-                && (requested || !endsWithCopy(log));
+                && log.isCleanableTo(log.stableEnd())
+                && !(keepsOffsets && endsWithCopy(log));
     }
 
     private void restartIfChanged(LogicalLog log, CleaningRules rules) {
@@ -201,8 +203,7 @@ public final class Backlog {
 
     /** A restore or a mirror may be writing. The offsets that a cleaning takes would shift its records off theirs. */
     static boolean endsWithCopy(LogicalLog log) {
-        long last = log.layout().recordsEnd() - 1;
-        LogSlice slice = last < log.layout().logStart() ? LogSlice.empty(0) : log.read(last, 1, ByteBuffer::allocate);
-        return !slice.isEmpty() && RecordBatch.wrap(slice.batches()).isCopy();
+        RecordBatch last = log.lastBatch();
+        return last != null && last.isCopy();
     }
 }

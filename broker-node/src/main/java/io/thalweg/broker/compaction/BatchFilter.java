@@ -37,8 +37,9 @@ final class BatchFilter {
 
     /**
      * @param duplicates has processed all that was dirty below {@code cleanedTo}
-     * @param keptEnd the end of the log's last batch that is neither aborted nor open. Its last record always stays:
-     *     the end of the records must not go back, and a mirror notices removed records by those that follow them
+     * @param keptEnd the end of the log's last batch that is neither aborted nor open. Its last record stays,
+     *     unless another partition has superseded it: the end of the records must not go back, and a mirror notices
+     *     removed records by those that follow them
      */
     BatchFilter(
             BatchSeed seed,
@@ -98,7 +99,9 @@ final class BatchFilter {
                 if (walk.recordBytes() > MOST_RECORD_BYTES) {
                     throw new MalformedBatchException("a record of " + walk.recordBytes() + " bytes");
                 }
-                boolean last = batch.nextOffset() == keptEnd && index == batch.recordCount() - 1;
+                boolean last = batch.nextOffset() == keptEnd
+                        && index == batch.recordCount() - 1
+                        && !duplicates.isSupersededElsewhere(firstPosition + index);
                 survivors.set(
                         index,
                         last

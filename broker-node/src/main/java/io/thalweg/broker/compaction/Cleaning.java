@@ -1,6 +1,7 @@
 package io.thalweg.broker.compaction;
 
 import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.TransactionalBatches;
 import java.util.ArrayList;
@@ -75,17 +76,35 @@ public final class Cleaning {
     private final Directory before;
     private final boolean hasTransactions;
     private final long stableEnd;
+    private final @Nullable Heirs heirs;
+
+    /** The batch at which the records end, if this cleaning may leave it out. */
+    private final @Nullable RecordBatch lastBatch;
+
+    /** The end that Kafka's consumers have seen. */
+    private final long visibleEnd;
+
     private long cleanedTo;
     private long cut;
     private Map<Integer, Long> absorbed = Map.of();
 
     /** @param chance any number that producers cannot know */
     public Cleaning(Leader leader, BatchSeed seed, CleaningRules rules, long chance) {
+        this(leader, seed, rules, chance, null);
+    }
+
+    /**
+     * The same for a partition from which keys have moved. Their records go if the heirs have superseded them. The
+     * partition may never get another record, so its last one can go too, and a gap then keeps the end of the records.
+     */
+    public Cleaning(Leader leader, BatchSeed seed, CleaningRules rules, long chance, @Nullable Heirs heirs) {
+        this.heirs = heirs;
         this.leader = leader;
         this.seed = seed;
         this.rules = rules;
         LogicalLog log = leader.log();
-        if (!log.isCleanable()) {
+        long cleanableEnd = heirs == null ? log.cleanableEnd() : log.stableEnd();
+        if (!log.isCleanableTo(cleanableEnd)) {
             throw new CleaningAborted("a transaction that began before the last cleaning is open or was aborted");
         }
         this.began = log.layout();
@@ -93,7 +112,8 @@ public final class Cleaning {
         this.before = scan.directory();
         this.hasTransactions = log.transactions().hasBatchesFrom(began.cut());
         this.stableEnd = log.stableEnd();
-        long cleanableEnd = log.cleanableEnd();
+        this.lastBatch = heirs == null ? log.endGap() : log.lastBatch();
+        this.visibleEnd = log.transactions().includingAborts(began.recordsEnd(), began.highWatermark());
         boolean hasRoom = log.store().sizeBytes(log.id()) <= leader.room();
         this.reused = AbandonedParts.find(
                 leader,
@@ -104,16 +124,11 @@ public final class Cleaning {
 
     /** @param copyBytes as {@link Backlog.Finding#copyBytes} */
     public Result run(long copyBytes) {
-        return run(copyBytes, null);
-    }
-
-    /** The same for a partition from which keys have moved. Their records go if the heirs have superseded them. */
-    public Result run(long copyBytes, @Nullable Heirs heirs) {
         deduplicate();
         reused.retainBelow(cut);
         // A reused part may have superseded records, and so may one that is copied as it is.
         if (heirs != null && reused.parts().isEmpty() && cleanedTo >= Math.min(heirs.fence(), began.recordsEnd())) {
-            absorbed = new MovedRecords(heirs, duplicates).find(scan, keptEnd());
+            absorbed = new MovedRecords(heirs, duplicates).find(scan);
         }
         long reusedBytes = reused.parts().stream().mapToLong(Part::bytes).sum();
         long room = Math.min(leader.room(), MOST_CLEAN_SECTION_BYTES - reusedBytes);
@@ -191,13 +206,20 @@ public final class Cleaning {
     }
 
     private BatchFilter copy(Consumer<RecordBatch> missing) {
-        Consumer<RecordBatch> kept = batch -> reused.subtractFrom(batch, seed, missing);
+        long[] end = {0};
+        Consumer<RecordBatch> kept = batch -> {
+            end[0] = batch.nextOffset();
+            reused.subtractFrom(batch, seed, missing);
+        };
         BatchFilter filter =
                 new BatchFilter(seed, duplicates, cleanedTo, keptEnd(), before.tombstones(), rules, began.erasures());
         scan.visit(0, cut, (batch, position) -> {
             filter.filter(TransactionalBatches.plain(batch), position, scan.logStart(), kept);
             return true;
         });
+        if (lastBatch != null && end[0] < began.recordsEnd() && began.recordsEnd() <= cut) {
+            kept.accept(CopiedBatches.gapFor(lastBatch, Math.min(visibleEnd, cut) - 1, seed));
+        }
         return filter;
     }
 }

@@ -97,6 +97,10 @@ final class Deduplication {
                 || (slice.contains(key) ? newest.get(key) > position : superseded.contains(position));
     }
 
+    boolean isSupersededElsewhere(long position) {
+        return supersededElsewhere.contains(position);
+    }
+
     /** Adds a record that has a successor in another partition. */
     void supersede(long position) {
         supersededElsewhere.add(position);

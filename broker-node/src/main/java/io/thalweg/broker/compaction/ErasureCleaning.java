@@ -104,6 +104,10 @@ public final class ErasureCleaning {
             removed[0] += keys.filter(TransactionalBatches.plain(batch), seed, kept);
             return true;
         });
+        RecordBatch gap = began.endGap();
+        if (gap != null) {
+            kept.accept(gap);
+        }
         return removed[0];
     }
 }

@@ -89,6 +89,9 @@ final class LogScan {
         leader.pace(bytes);
         long position = partPositions[index];
         for (RecordBatch batch : RecordBatches.of(batches)) {
+            if (batch.isControl()) {
+                continue;
+            }
             if (batch.baseOffset() >= to || (batch.nextOffset() > offset && !visitor.visit(batch, position))) {
                 return to;
             }

@@ -63,6 +63,31 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
         return start < end ? start : offset;
     }
 
+    /** The batch at which the records end; null if the log start has passed it. May read from the disk. */
+    @Nullable
+    RecordBatch lastBatch() {
+        long last = layout.recordsEnd() - 1;
+        LogSlice slice = last < layout.logStart() ? LogSlice.empty(0) : read(last, 1, ByteBuffer::allocate);
+        return slice.isEmpty() ? null : RecordBatch.wrap(slice.batches());
+    }
+
+    /** The gap with which the clean section keeps the end of the records, in place of a removed one; null for none. */
+    @Nullable
+    RecordBatch endGap() {
+        RecordBatch last = layout.isInCleanSection(layout.recordsEnd() - 1) ? lastBatch() : null;
+        return last != null && last.isControl() ? last : null;
+    }
+
+    /** Whether the store still has records below the log start. May read from the disk. */
+    public boolean storesDeletedRecords() {
+        List<Part> parts = directory().parts();
+        long start = layout.logStart();
+        return layout.storedStart() < start
+                || (layout.cleanSection() == null
+                        ? layout.hasWithheld() && start > 0
+                        : !parts.isEmpty() && parts.getFirst().firstOffset() < start);
+    }
+
     /** Below this offset, compaction has left each key one record. May read from the disk. */
     public long cleanedTo() {
         return directory().cleanedTo();
@@ -70,8 +95,11 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
 
     /** Whether a cleaning could pass the closing batch of the last one, as it must. */
     boolean isCleanable() {
+        return isCleanableTo(cleanableEnd());
+    }
+
+    boolean isCleanableTo(long end) {
         CleanSection last = layout.cleanSection();
-        long end = cleanableEnd();
         return end == layout.highWatermark() || end > (last == null ? layout.logStart() : last.offset());
     }
 
@@ -150,7 +178,7 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
                 continue;
             }
             for (RecordBatch batch : RecordBatches.of(batchesOf(part))) {
-                records += Math.max(0, Math.min(batch.recordCount(), batch.nextOffset() - offset));
+                records += batch.isControl() ? 0 : Math.clamp(batch.nextOffset() - offset, 0, batch.recordCount());
             }
         }
         return records;

@@ -19,8 +19,7 @@ final class MovedRecords {
     private static final int KEYS_PER_CALL = 256;
     private static final int BYTES_PER_CALL = 1 << 20;
 
-    /** @param stays whether it is the last record of the log, which no cleaning removes */
-    private record Moved(ByteBuffer key, long position, List<Integer> heirs, boolean stays) {}
+    private record Moved(ByteBuffer key, long position, List<Integer> heirs) {}
 
     private final Heirs heirs;
     private final Deduplication duplicates;
@@ -30,10 +29,9 @@ final class MovedRecords {
     /** The descendants of whose keys a record is left. */
     private final Set<Integer> left = new HashSet<>();
 
-    /** The descendants that may have superseded such a record. */
-    private final Set<Integer> unabsorbed = new HashSet<>();
-
+    /** The descendants that did not respond, and so may have superseded such a record. */
     private final Set<Integer> silent = new HashSet<>();
+
     private boolean unreadable;
 
     MovedRecords(Heirs heirs, Deduplication duplicates) {
@@ -44,13 +42,12 @@ final class MovedRecords {
     /**
      * Adds the superseded records below the fence to the deduplication.
      *
-     * @param keptEnd as for {@link BatchFilter}
      * @return the absorbed offsets by descendant
      */
-    Map<Integer, Long> find(LogScan scan, long keptEnd) {
+    Map<Integer, Long> find(LogScan scan) {
         scan.visit(0, heirs.fence(), (batch, position) -> {
             if (BatchFilter.isReadable(batch)) {
-                read(batch, position, scan.logStart(), batch.nextOffset() == keptEnd);
+                read(batch, position, scan.logStart());
             } else {
                 unreadable = true;
             }
@@ -61,14 +58,14 @@ final class MovedRecords {
         heirs.bounds().forEach((heir, bound) -> {
             if (!left.contains(heir)) {
                 absorbed.put(heir, TopicGrowth.ALL);
-            } else if (bound > 0 && !unabsorbed.contains(heir)) {
+            } else if (bound > 0 && !silent.contains(heir)) {
                 absorbed.put(heir, bound);
             }
         });
         return unreadable ? Map.of() : absorbed;
     }
 
-    private void read(RecordBatch batch, long firstPosition, long logStart, boolean endsLog) {
+    private void read(RecordBatch batch, long firstPosition, long logStart) {
         try (RecordWalk walk = RecordWalk.of(batch)) {
             for (int index = 0; walk.next(); index++) {
                 ByteBuffer key = walk.key();
@@ -80,18 +77,18 @@ final class MovedRecords {
                         || duplicates.isSuperseded(key, position)) {
                     continue;
                 }
-                add(key, position, endsLog && index == batch.recordCount() - 1);
+                add(key, position);
             }
         }
     }
 
-    private void add(ByteBuffer key, long position, boolean stays) {
+    private void add(ByteBuffer key, long position) {
         List<Integer> owners = heirs.of(key);
         if (owners.isEmpty()) {
             return;
         }
         unasked.add(new Moved(
-                ByteBuffer.allocate(key.remaining()).put(key.duplicate()).flip(), position, owners, stays));
+                ByteBuffer.allocate(key.remaining()).put(key.duplicate()).flip(), position, owners));
         unaskedBytes += key.remaining();
         if (unasked.size() == KEYS_PER_CALL || unaskedBytes >= BYTES_PER_CALL) {
             ask();
@@ -117,15 +114,11 @@ final class MovedRecords {
                 heirs.haveSuccessors(heir, records.stream().map(Moved::key).toList());
         if (found == null) {
             silent.add(heir);
-            unabsorbed.add(heir);
             return;
         }
         for (int at = 0; at < records.size(); at++) {
-            Moved moved = records.get(at);
-            if (found.get(at) && moved.stays()) {
-                unabsorbed.add(heir);
-            } else if (found.get(at)) {
-                duplicates.supersede(moved.position());
+            if (found.get(at)) {
+                duplicates.supersede(records.get(at).position());
             }
         }
     }

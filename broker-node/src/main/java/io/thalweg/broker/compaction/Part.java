@@ -28,7 +28,7 @@ record Part(long offset, long firstOffset, long nextOffset, int bytes, int recor
         for (RecordBatch batch : RecordBatches.of(batches.duplicate())) {
             firstOffset = Math.min(firstOffset, batch.baseOffset());
             nextOffset = batch.nextOffset();
-            records += batch.recordCount();
+            records += batch.isControl() ? 0 : batch.recordCount();
             times = new Times(
                     Math.min(times.oldestAppendMillis(), batch.appendTimeMillis()),
                     Math.max(times.newestAppendMillis(), batch.appendTimeMillis()),

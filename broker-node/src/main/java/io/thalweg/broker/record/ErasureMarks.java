@@ -3,6 +3,8 @@ package io.thalweg.broker.record;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -11,15 +13,15 @@ import org.jspecify.annotations.Nullable;
  * copies keep it, and no producer can set it. Layout: docs/design/protocols.md#batch-format.
  */
 public final class ErasureMarks {
-    /** In the mark of a key that has moved: the offsets of its marks in the ancestors, separated by commas. */
-    public static final String ANCESTORS_HEADER = "thalweg.erasure.ancestors";
+    /** In a mark: the marks of the same erasure in other partitions, as "partition:offset", separated by commas. */
+    public static final String OTHERS_HEADER = "thalweg.erasure.marks";
 
     private static final String KEY_HEADER = "thalweg.erasure.key";
 
     private ErasureMarks() {}
 
     /**
-     * The mark for a partition from which the key has moved. Its record has the key in a header: a tombstone there
+     * The mark for a partition that had the key before. Its record has the key in a header: a tombstone there
      * could reach a consumer after a newer value from the key's present partition.
      */
     public static RecordBatch inherited(ByteBuffer key, BatchSeed seed, long createTimeMillis) {
@@ -28,18 +30,18 @@ public final class ErasureMarks {
                 (BatchHeader.ERASURE_FLAG | BatchHeader.INHERITED_FLAG));
     }
 
-    /** The offsets in the {@link #ANCESTORS_HEADER} of a mark; empty without one. */
-    public static List<Long> ancestorsOf(RecordBatch batch) {
+    /** The offsets in the {@link #OTHERS_HEADER} of a mark, by partition; empty without one. */
+    public static Map<Integer, Long> othersOf(RecordBatch batch) {
         PlainRecord record = recordOf(batch);
-        ByteBuffer offsets = record == null ? null : header(record, ANCESTORS_HEADER);
+        ByteBuffer offsets = record == null ? null : header(record, OTHERS_HEADER);
         return offsets == null
-                ? List.of()
+                ? Map.of()
                 : Stream.of(StandardCharsets.UTF_8
                                 .decode(offsets.duplicate())
                                 .toString()
                                 .split(",", -1))
-                        .map(Long::valueOf)
-                        .toList();
+                        .map(mark -> mark.split(":", -1))
+                        .collect(Collectors.toMap(mark -> Integer.valueOf(mark[0]), mark -> Long.valueOf(mark[1])));
     }
 
     private static @Nullable ByteBuffer header(PlainRecord record, String name) {

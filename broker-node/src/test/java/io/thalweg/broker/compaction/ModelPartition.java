@@ -156,8 +156,8 @@ final class ModelPartition {
 
     /** Returns the absorbed offsets. */
     Map<Integer, Long> absorb(Heirs heirs) {
-        var cleaning = new Cleaning(new Leading(), SEED, rules(), nowMillis);
-        cleaning.run(look().copyBytes(), heirs);
+        var cleaning = new Cleaning(new Leading(), SEED, rules(), nowMillis, heirs);
+        cleaning.run(look().copyBytes());
         return cleaning.absorbed();
     }
 

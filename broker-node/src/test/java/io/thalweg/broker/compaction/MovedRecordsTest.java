@@ -64,13 +64,18 @@ final class MovedRecordsTest {
                 check();
             }
             faulty = false;
-            // The last record of a log always stays.
-            IntStream.range(0, 3).forEach(index -> write(index + "-last", "v"));
+            // The ancestors stay idle. A tombstone stays if it is the last record of its log.
+            write("2-last", "v");
             for (int round = 0; round < 12; round++) {
                 clean(round % 3);
                 check();
             }
-            assertThat(logs.stream().flatMap(log -> log.readAll().stream()).map(Read::key))
+            assertThat(logs.stream()
+                            .flatMap(log -> log.readAll().stream()
+                                    .filter(read -> read.value() != null
+                                            || read.offset()
+                                                    < log.log().layout().recordsEnd() - 1))
+                            .map(Read::key))
                     .as("seed %d", seed)
                     .containsExactlyInAnyOrderElementsOf(values.keySet());
         }
@@ -95,12 +100,16 @@ final class MovedRecordsTest {
             log.absorbedTo = IntStream.range(0, index)
                     .mapToLong(ancestor -> absorbed[ancestor][index])
                     .reduce(TopicGrowth.ALL, Math::min);
-            if (index == newest) {
+            long end = log.log().layout().recordsEnd();
+            if (index == newest || (faulty && random.nextInt(4) == 0)) {
                 log.clean();
             } else {
                 log.absorb(new Descendants(index))
                         .forEach((heir, offset) -> absorbed[index][heir] = Math.max(absorbed[index][heir], offset));
             }
+            assertThat(log.log().layout().recordsEnd()).as("seed %d", seed).isEqualTo(end);
+            assertThat(log.log().recordsInCleanSection(0))
+                    .isEqualTo(log.readAll().size());
         }
 
         /** As a lookup reads: the last record in the youngest partition that has one. */

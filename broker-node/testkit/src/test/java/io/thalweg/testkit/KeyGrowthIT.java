@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.KeyConflictException;
+import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.NewTopic;
@@ -15,16 +16,24 @@ import io.thalweg.client.api.keys.Expected;
 import io.thalweg.client.api.keys.Keys;
 import io.thalweg.client.api.producer.Partitioner;
 import io.thalweg.client.api.serde.Serdes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Calls by key, erasure and compaction in indexed topics that grow, on real brokers. */
 @Timeout(120)
@@ -32,9 +41,13 @@ final class KeyGrowthIT {
     private static ThalwegCluster cluster;
     private static ThalwegClient client;
 
+    @TempDir
+    static Path directory;
+
     @BeforeAll
     static void start() {
         cluster = ThalwegCluster.builder()
+                .folder(directory)
                 .brokers(2)
                 .setting("storage.erase.after", "3s")
                 .start();
@@ -149,6 +162,104 @@ final class KeyGrowthIT {
                         .alterTopic(TopicAlteration.of("table").config("key.index", "false"))
                         .join())
                 .hasMessageContaining("have since moved");
+    }
+
+    @Test
+    void shouldRemoveADeletedValueFromTheFilesOfAnIdleParent() {
+        var keys = create(NewTopic.named("idle")
+                .config("cleanup.policy", "compact")
+                .config("delete.retention.ms", "1")
+                .config("max.compaction.lag.ms", "1"));
+        String deleted = keyIn(1, 2, "deleted");
+        long version = keys.append(deleted, Expected.absent(), "idle-secret").offset();
+        grow("idle", 2);
+        assertThat(isInFiles("idle-secret")).isTrue();
+
+        keys.delete(deleted, Expected.last(version));
+        keys.append(keyIn(1, 2, "last"), Expected.absent(), "last");
+
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> valuesUpTo("last", "idle", 1).size() == 1);
+        assertThat(keys.latest(deleted)).isEmpty();
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> !isInFiles("idle-secret"));
+        keys.append(keyIn(0, 2, "last"), Expected.absent(), "last");
+        assertThat(valuesUpTo("last", "idle", 0)).containsExactly("last");
+    }
+
+    @Test
+    void shouldRemoveADeletedValueFromTheParentOfATrimmedChild() {
+        var keys = create(NewTopic.named("trimmed")
+                .config("cleanup.policy", "compact,delete")
+                .config("retention.ms", "-1")
+                .config("delete.retention.ms", "1")
+                .config("max.compaction.lag.ms", "1"));
+        String deleted = keyIn(1, 2, "deleted");
+        keys.append(deleted, Expected.absent(), "gone");
+        keys.append(keyIn(0, 2, "last"), Expected.absent(), "last");
+        grow("trimmed", 2);
+        keys.append(keyIn(1, 2, "other"), Expected.absent(), "trimmed");
+        var admin = client.admin();
+        admin.applyTrim(admin.planTrim("trimmed", Map.of(1, Position.latest())).join())
+                .join();
+
+        try (var producer = client.producer(Serdes.string(), Serdes.string()).build()) {
+            producer.send("trimmed", deleted, null).join();
+        }
+
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> valuesUpTo("last", "trimmed", 0).size() == 1);
+        assertThat(keys.latest(deleted)).isEmpty();
+    }
+
+    @Test
+    void shouldConfirmAnErasureOnlyWhenAPartitionFromBeforeTheIndexHasLostTheRecords() {
+        var admin = client.admin();
+        admin.createTopic(NewTopic.named("late").partitions(1).replicas(2).config("key.order", "none"))
+                .join();
+        String ann = keyIn(1, 2, "ann");
+        try (var producer = client.producer(Serdes.string(), Serdes.string())
+                .linger(Duration.ofMinutes(1))
+                .build()) {
+            // One batch, which a trim cannot divide.
+            producer.send("late", ann, "late-secret");
+            producer.send("late", keyIn(0, 2, "bob"), "last");
+            producer.flush();
+        }
+        admin.alterTopic(TopicAlteration.of("late").partitions(2)).join();
+        admin.applyTrim(admin.planTrim("late", Map.of(0, Position.offset(1))).join())
+                .join();
+        admin.alterTopic(TopicAlteration.of("late").config("key.index", "true")).join();
+        assertThat(isInFiles("late-secret")).isTrue();
+        var keys = client.keys("late", Serdes.string(), Serdes.string());
+
+        var mark = keys.erase(ann);
+
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() ->
+                        keys.describeErasure(mark.partition(), mark.offset()).isComplete());
+        assertThat(isInFiles("late-secret")).isFalse();
+        assertThat(valuesUpTo("last", "late", 0)).containsExactly("last");
+    }
+
+    private static boolean isInFiles(String text) {
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException | UncheckedIOException replaced) {
+            return isInFiles(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Keys<String, String> create(NewTopic topic) {

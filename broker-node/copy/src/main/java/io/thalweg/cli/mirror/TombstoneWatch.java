@@ -6,6 +6,8 @@ import io.thalweg.cli.copy.TombstoneRule;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.SourceBatch;
+import io.thalweg.client.api.copy.SourceRead;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.util.List;
@@ -130,9 +132,17 @@ final class TombstoneWatch {
         return reached.syncedMillis() == 0 ? reached.appendTime() : reached.syncedMillis();
     }
 
-    /** Compaction keeps the last record of a log. So a hole that no record follows held only control batches. */
+    /**
+     * Compaction keeps the last record of a log, or a gap with its append time. So a hole that neither follows held
+     * only control batches.
+     */
     private boolean hasRecordFrom(long offset) {
-        List<StoredBatch> batches = source.read(name, offset, NONE);
+        SourceRead first = source.readSource(name, offset, NONE, 0);
+        List<StoredBatch> batches =
+                first.batches().stream().map(SourceBatch::batch).toList();
+        if (batches.stream().anyMatch(batch -> batch.appendTime() > 0 && batch.offset() < first.compactedEnd())) {
+            return true;
+        }
         while (!batches.isEmpty() && batches.stream().allMatch(StoredBatch::control)) {
             batches = source.read(name, batches.get(batches.size() - 1).nextOffset(), NONE);
         }

@@ -130,6 +130,13 @@ public final class MemoryLog implements StoredLogs {
         compactedEnd = end;
     }
 
+    /** Replaces the last record with a gap, as when another partition has superseded it. */
+    public void absorbLast() {
+        StoredBatch last = batches.removeLast();
+        batches.add(new StoredBatch(end - 1, end, 1, epoch, last.appendTime(), true, -1, ByteBuffer.allocate(1)));
+        compactedEnd = end;
+    }
+
     /** A cleaning takes so many offsets, which readers see as a gap. */
     public void clean(int offsets) {
         fill(end + offsets);

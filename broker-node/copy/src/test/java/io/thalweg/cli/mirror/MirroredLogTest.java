@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MirroredLogTest {
     private static final Map<String, String> COMPACTED =
@@ -448,14 +449,20 @@ final class MirroredLogTest {
         assertThat(losses).isEmpty();
     }
 
-    @Test
-    void shouldReportTombstonesThatOnlyAnOpenTransactionFollows() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReportTombstonesThatOnlyAnOpenTransactionOrAnAbsorbedRecordFollows(boolean absorbed) {
         settings = COMPACTED;
         source.produce(1);
         Checkpoint saved = start().finish();
         source.produce(1);
-        source.clean(2);
-        source.produceOpen();
+        if (absorbed) {
+            source.produce(1);
+            source.absorbLast();
+        } else {
+            source.clean(2);
+            source.produceOpen();
+        }
         source.compactAway(2);
         now += 9_000;
 

@@ -26,6 +26,7 @@ import io.thalweg.proto.v1.PeerKeyRequest;
 import io.thalweg.proto.v1.PeerKeyResponse;
 import io.thalweg.proto.v1.Record;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The erasure service. The method table checks its permissions. Thread-safe, never blocks. */
 public final class ErasureEndpoint extends ErasureServiceGrpc.ErasureServiceImplBase {
+    private static final long NO_MARK = -1;
+
     private final ImageView view;
     private final KeyRouter router;
     private final KeyLeaders brokers;
@@ -99,41 +102,42 @@ public final class ErasureEndpoint extends ErasureServiceGrpc.ErasureServiceImpl
         }
         Topic topic = PartitionLookup.topic(image, ByteString.EMPTY, request.getTopic());
         Partition partition = PartitionLookup.partition(image, topic, request.getPartition());
-        List<Partition> ancestors = new ArrayList<>();
-        for (int index : KeyErasure.ancestors(topic, request.getPartition())) {
-            ancestors.add(PartitionLookup.partition(image, topic, index));
+        List<Partition> others = new ArrayList<>();
+        for (int index : KeyErasure.others(topic, request.getPartition())) {
+            others.add(PartitionLookup.partition(image, topic, index));
         }
         return ask(image, partition, request.getOffset()).thenCompose(reports -> {
             if (reports.values().stream().anyMatch(PeerKeyResponse.Erasure::getNoMark)) {
                 return KeyFailures.failed(Failure.invalid("The record at offset " + request.getOffset() + " of "
                         + image.nameOf(partition.id()) + " is not the tombstone of an erasure."));
             }
-            List<Long> marks = reports.values().stream()
-                    .map(PeerKeyResponse.Erasure::getAncestorMarksList)
-                    .filter(offsets -> offsets.size() == ancestors.size())
-                    .findAny()
-                    .orElse(List.of());
+            Map<Integer, Long> marks = new HashMap<>();
+            reports.values().forEach(report -> marks.putAll(report.getMarksMap()));
+            List<Integer> ancestors = topic.lineage().growth().ancestorsOf(request.getPartition());
             var all = CompletableFuture.completedFuture(stages(image, partition, reports));
-            for (int at = 0; at < ancestors.size(); at++) {
-                Partition ancestor = ancestors.get(at);
+            for (Partition other : others) {
+                int index = other.id().index();
                 var mark = marks.isEmpty()
-                        ? newestMark(image, ancestor)
-                        : CompletableFuture.completedFuture(marks.get(at));
-                all = all.thenCombine(
-                        mark.thenCompose(offset -> ask(image, ancestor, offset)),
-                        (known, more) -> ErasureStages.both(known, stages(image, ancestor, more)));
+                        ? newestMark(image, other, ancestors.contains(index) ? 0 : NO_MARK)
+                        : CompletableFuture.completedFuture(marks.getOrDefault(index, NO_MARK));
+                var before = all;
+                all = mark.thenCompose(offset -> offset == NO_MARK
+                        ? before
+                        : before.thenCombine(
+                                ask(image, other, offset),
+                                (known, more) -> ErasureStages.both(known, stages(image, other, more))));
             }
             return all.thenApply(stages ->
                     stages.setTopicId(ByteString.copyFrom(topic.id().toBytes())).build());
         });
     }
 
-    /** Stands in for an ancestor's mark when the tombstone that names it is gone. */
-    private CompletableFuture<Long> newestMark(ClusterImage image, Partition partition) {
+    /** Stands in for another partition's mark when the tombstone that names it is gone. */
+    private CompletableFuture<Long> newestMark(ClusterImage image, Partition partition, long otherwise) {
         return ask(image, partition, 0)
                 .thenApply(reports -> reports.values().stream()
                         .mapToLong(report -> report.getMarkEnd() - 1)
-                        .reduce(0, Math::max));
+                        .reduce(otherwise, Math::max));
     }
 
     private static DescribeErasureResponse.Builder stages(

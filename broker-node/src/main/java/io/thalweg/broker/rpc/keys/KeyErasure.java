@@ -1,13 +1,12 @@
 package io.thalweg.broker.rpc.keys;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.broker.keys.KeyScheme;
 import io.thalweg.broker.record.ErasureMarks;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.produce.BatchIntake;
 import io.thalweg.broker.rpc.queue.leader.LocalAppends;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.KeyAppendRequest;
@@ -15,63 +14,79 @@ import io.thalweg.proto.v1.PeerKeyRequest;
 import io.thalweg.proto.v1.PeerKeyResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Appends the marks of an erasure: first in the ancestors of the key's partition, and then there. A stored tombstone
- * therefore proves that all marks exist. It needs no lookup, so it does not wait for the index.
+ * Appends the marks of an erasure: first in the other partitions that may store the key, and then in its own. A stored
+ * tombstone therefore proves that all marks exist. It does not wait for the index of the key's partition.
  */
 record KeyErasure(Inheritance inheritance, LocalAppends appends, long wallMillis) {
 
+    /** In the key's own partition. */
     CompletableFuture<PeerKeyResponse> erase(PeerKeyRequest request) {
         KeyAppendRequest tombstone = request.getAppend();
-        if (request.getInherited()) {
-            return append(tombstone, true);
-        }
         Topic topic = inheritance.topic();
         PeerKeyRequest inherited = request.toBuilder()
                 .setInherited(true)
                 .setAppend(tombstone.toBuilder().clearProducer())
                 .build();
-        List<CompletableFuture<PeerKeyResponse>> marks = ancestors(topic, id().index()).stream()
+        List<CompletableFuture<PeerKeyResponse>> marks = others(topic, id().index()).stream()
                 .map(index -> inheritance.leaders().apply(new PartitionId(topic.id(), index), inherited))
                 .toList();
         return CompletableFuture.allOf(marks.toArray(CompletableFuture<?>[]::new))
                 .thenCompose(_ -> {
+                    String offsets = marks.stream()
+                            .map(CompletableFuture::join)
+                            .filter(PeerKeyResponse::hasAppended)
+                            .map(PeerKeyResponse::getAppended)
+                            .map(mark -> mark.getPartition() + ":" + mark.getLastOffset())
+                            .collect(Collectors.joining(","));
                     KeyAppendRequest.Builder own = tombstone.toBuilder();
-                    if (!marks.isEmpty()) {
+                    if (!offsets.isEmpty()) {
                         own.getRecordsBuilder(0)
                                 .addHeadersBuilder()
-                                .setName(ErasureMarks.ANCESTORS_HEADER)
-                                .setValue(ByteString.copyFromUtf8(marks.stream()
-                                        .map(mark -> Long.toString(
-                                                mark.join().getAppended().getLastOffset()))
-                                        .collect(Collectors.joining(","))));
+                                .setName(ErasureMarks.OTHERS_HEADER)
+                                .setValue(ByteString.copyFromUtf8(offsets));
                     }
                     return append(own.build(), false);
                 });
     }
 
-    /** The partitions that have had the keys of this one, the parent first. */
-    static List<Integer> ancestors(Topic topic, int partition) {
-        return topic.lineage().growth().ancestorsOf(partition);
+    /**
+     * In any other partition. A mark causes a rewrite, so the partition gets one only if it is an ancestor, or if its
+     * index cannot vouch for all that its replicas may store.
+     *
+     * @param topic with all its splits
+     * @param vouches whether this replica stores only indexed records, none of which is misplaced
+     */
+    CompletableFuture<PeerKeyResponse> eraseElsewhere(
+            KeyAppendRequest tombstone, Topic topic, Supplier<CompletableFuture<Boolean>> vouches) {
+        int owner = KeyScheme.partitionOf(
+                tombstone.getKey().asReadOnlyByteBuffer(), topic.partitions().size());
+        // A follower that was down may not have applied a trim yet.
+        boolean needed = topic.growth().ancestorsOf(owner).contains(id().index())
+                || inheritance.partition().hiddenTo() > 0;
+        return needed
+                ? append(tombstone, true)
+                : vouches.get()
+                        .thenCompose(clean -> clean
+                                ? CompletableFuture.completedFuture(PeerKeyResponse.getDefaultInstance())
+                                : append(tombstone, true));
     }
 
-    /** Fails if an undo could bring the key back in a partition that it left before the topic had its index. */
-    static CompletableFuture<Void> requireFinalTrims(ClusterImage image, Topic topic, int partition) {
-        List<Integer> marked = ancestors(topic, partition);
-        for (int index : topic.growth().ancestorsOf(partition)) {
-            Partition former = image.partition(new PartitionId(topic.id(), index));
-            if (former != null && !marked.contains(index) && former.hiddenTo() > former.trimmedTo()) {
-                return KeyFailures.failed(KeyFailures.unusable(
-                        topic,
-                        "misplaced",
-                        "The erasure would miss the records that an undo can bring back in " + topic.name() + "-"
-                                + index + ", where the key was before the topic had its index. Repeat the trim with"
-                                + " --now, or wait until it is final."));
-            }
-        }
-        return CompletableFuture.allOf();
+    /**
+     * The other partitions that may have had the keys of this one. An altered topic may have grown, or may have had
+     * keys in any partition before it got its index.
+     */
+    static List<Integer> others(Topic topic, int partition) {
+        return topic.version() == topic.createdIndex()
+                ? topic.growth().ancestorsOf(partition)
+                : IntStream.range(0, topic.partitions().size())
+                        .filter(index -> index != partition)
+                        .boxed()
+                        .toList();
     }
 
     private PartitionId id() {

@@ -74,9 +74,6 @@ public final class KeyRouter {
             PartitionId partition = call.partitionIn(topic);
             return placement
                     .confirm(topic)
-                    .thenCompose(placed -> call.request().getErases()
-                            ? KeyErasure.requireFinalTrims(view.image(), topic, partition.index())
-                            : CompletableFuture.allOf())
                     .thenCompose(placed -> call.mustNotBeRepeated()
                             ? leaders.probe(image, partition, Math.max(leftNanos, MIN_PROBE_NANOS))
                             : CompletableFuture.allOf())

@@ -58,7 +58,9 @@ final class KeyVersions {
         } else if (response.hasHistory() && !topic.growth().splits().isEmpty()) {
             int owner = KeyScheme.partitionOf(
                     history.getKey().asReadOnlyByteBuffer(), topic.partitions().size());
-            stamped.getHistoryBuilder().addKeyPartitions(owner).addAllKeyPartitions(KeyErasure.ancestors(topic, owner));
+            stamped.getHistoryBuilder()
+                    .addKeyPartitions(owner)
+                    .addAllKeyPartitions(topic.lineage().growth().ancestorsOf(owner));
         }
         return stamped.build();
     }

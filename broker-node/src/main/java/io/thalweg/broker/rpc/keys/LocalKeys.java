@@ -103,6 +103,11 @@ public final class LocalKeys {
                 new Inheritance(topic.lineage(), partition, this::send),
                 request.getInherited(),
                 clock.nanos().getAsLong() + PATIENCE_NANOS);
+        if (request.getErases() && request.getInherited()) {
+            return new KeyErasure(
+                            target.inheritance(), appends, clock.wallMillis().getAsLong())
+                    .eraseElsewhere(request.getAppend(), topic, () -> vouches(target));
+        }
         if (request.hasAppend()) {
             return append(request, target);
         }
@@ -113,6 +118,15 @@ public final class LocalKeys {
             return findSuccessors(request.getFindSuccessors(), target);
         }
         return target.inheritance().read(request, local -> read(local, target));
+    }
+
+    /** The store comes first: an undo turns deleted records into misplaced ones. */
+    private CompletableFuture<Boolean> vouches(Target target) {
+        return replicas.storesDeletedRecords(target.id())
+                .thenCompose(deleted -> deleted
+                        ? CompletableFuture.completedFuture(false)
+                        : lookUp(KeyMessages.query(PlacementCensus.CHECK), target)
+                                .handle((_, problem) -> problem == null));
     }
 
     private CompletableFuture<PeerKeyResponse> send(PartitionId partition, PeerKeyRequest request) {
@@ -129,20 +143,21 @@ public final class LocalKeys {
                         .read(query, visibility);
     }
 
-    /** Fails if the partition has deleted records, because an undo could bring a successor back. */
+    /** Fails if the partition has lost records other than by a final trim: an undo could bring a successor back. */
     private CompletableFuture<PeerKeyResponse> findSuccessors(PeerKeyRequest.Successors asked, Target target) {
         var visibility = new KeyVisibility(
                 RecordBatch.NO_PRODUCER, KeyVisibility.COMMITTED.number(), asked.getBelow(), List.of());
+        long finalStart = Math.max(
+                target.inheritance().fence(), target.inheritance().partition().trimmedTo());
         List<CompletableFuture<Boolean>> all = asked.getKeysList().stream()
                 .map(key -> KeyQuery.of(KeyQuery.Kind.LATEST, key.asReadOnlyByteBuffer()))
                 .map(query -> run(query, new KeyLookup(query, visibility), target)
-                        .thenCompose(done ->
-                                done.range().logStart() > target.inheritance().fence()
-                                        ? KeyFailures.<Boolean>failed(Failure.of(
-                                                ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE,
-                                                "The partition has deleted records."))
-                                        : CompletableFuture.completedFuture(
-                                                !done.result().records().isEmpty())))
+                        .thenCompose(done -> done.range().logStart() > finalStart
+                                ? KeyFailures.<Boolean>failed(Failure.of(
+                                        ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE,
+                                        "The partition has deleted records."))
+                                : CompletableFuture.completedFuture(
+                                        !done.result().records().isEmpty())))
                 .toList();
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)).thenApply(_ -> {
             var response = PeerKeyResponse.newBuilder();

@@ -40,7 +40,7 @@ public final class PlacementCensus {
     private static final long MAX_TRUSTING_WAIT_MILLIS = 1_000;
     private static final int PARALLEL_CALLS = 16;
     private static final CompletableFuture<Void> CONFIRMED = CompletableFuture.allOf();
-    private static final PeerKeyRequest CHECK = PeerKeyRequest.newBuilder()
+    static final PeerKeyRequest CHECK = PeerKeyRequest.newBuilder()
             .setCheckPlacement(PeerKeyRequest.CheckPlacement.getDefaultInstance())
             .build();
 

@@ -48,6 +48,16 @@ public record ReplicaQuestions(
                         response.setLateIndexes(late()).build());
     }
 
+    /** Whether the replica may store records that clients cannot read. */
+    CompletableFuture<Boolean> storesDeletedRecords(PartitionId id) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    HostedPartition partition = hosted.get(id);
+                    return partition == null || partition.reader().log().storesDeletedRecords();
+                },
+                readers);
+    }
+
     private PeerKeyResponse.LateIndexes.Builder late() {
         var late = PeerKeyResponse.LateIndexes.newBuilder().setImageIndex(indexes.imageIndex());
         indexes.readiness().forEach((uid, ready) -> {
@@ -94,7 +104,9 @@ public record ReplicaQuestions(
             RecordBatch batch = batchAt(partition.reader().log(), offset);
             if (batch != null) {
                 report.setNoMark(!batch.isControl() && !batch.isErasure());
-                report.addAllAncestorMarks(ErasureMarks.ancestorsOf(batch));
+                if (batch.isErasure()) {
+                    report.putMarks(id.index(), offset).putAllMarks(ErasureMarks.othersOf(batch));
+                }
             }
         }
         return report;

@@ -113,6 +113,11 @@ final class Absorber {
                     .toArray(CompletableFuture<?>[]::new));
         }
 
+        /** Whether a restore or a mirror has yet to leave the topic to its leaders. */
+        boolean isCopied() {
+            return topic.growth().splits().stream().anyMatch(Split::copied);
+        }
+
         private long absorbed(TopicGrowth growth, int heir) {
             return growth.absorbed().getOrDefault(new TopicGrowth.Kin(id.index(), heir), 0L);
         }
@@ -122,13 +127,18 @@ final class Absorber {
             return origin.fenceOf(heir);
         }
 
+        private long finalTrimOf(int heir) {
+            Partition partition = image.partition(new PartitionId(id.topic(), heir));
+            return partition == null ? 0 : partition.trimmedTo();
+        }
+
         /** Sets the bounds, and returns whether one is above what is absorbed now. */
         private boolean decide(TopicGrowth now) {
             bounds.clear();
             for (int heir : open) {
                 Descendants.Progress own = progress.get(heir);
                 boolean advanced = own != null
-                        && own.logStart() <= fenceOf(heir)
+                        && own.logStart() <= Math.max(fenceOf(heir), finalTrimOf(heir))
                         && own.cleanedTo() > absorbed(now, heir)
                         && followsDecidedRecords(heir);
                 bounds.put(heir, own != null && advanced ? own.cleanedTo() : 0);

@@ -296,7 +296,8 @@ public final class Cleaner {
         state.heirs = state.absorber == null || image == null ? null : state.absorber.look(image, log.layout());
         return state.heirs != null
                         && !catchingUp
-                        && Backlog.isAbsorptionDue(log, rules, own.copyBytes(), state.requested)
+                        && Backlog.isAbsorptionDue(
+                                log, rules, own.copyBytes(), state.heirs.isCopied() && !state.requested)
                 ? new Backlog.Finding(true, own.gainBytes(), own.ratio(), own.dirtyMillis(), own.copyBytes())
                 : own;
     }
@@ -312,8 +313,8 @@ public final class Cleaner {
         long began = nanos.getAsLong();
         try {
             CleaningRules rules = state.requested ? rules(partition).withLargerParts() : rules(partition);
-            var cleaning = new Cleaning(leader, partition.name().seed(), rules, began);
-            Cleaning.Result result = cleaning.run(finding.copyBytes(), state.heirs);
+            var cleaning = new Cleaning(leader, partition.name().seed(), rules, began, state.heirs);
+            Cleaning.Result result = cleaning.run(finding.copyBytes());
             if (state.heirs != null) {
                 state.heirs.store(cleaning.absorbed());
             }

@@ -19,6 +19,7 @@ import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.Split;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicGrowth;
 import io.thalweg.metadata.model.TopicId;
@@ -63,6 +64,20 @@ final class KeyFenceSimulationTest {
     @Test
     void shouldReorderKeysWithoutTheFence() {
         assertThat(new Run(0, GrowthTerms.PLAIN).misplaced()).isPositive();
+    }
+
+    @Test
+    void shouldBeginEachIndexedChildAtItsFence() {
+        var run = new Run(0, GrowthTerms.FENCED, true);
+        ClusterImage image = run.metadata.image();
+
+        for (int child = 1; child < 6; child++) {
+            Partition partition = Objects.requireNonNull(image.partition(new PartitionId(ID, child)));
+            Split origin = Objects.requireNonNull(run.topic().growth().originOf(child));
+            assertThat(new PartitionViews().of(image, partition).skipTo())
+                    .isPositive()
+                    .isEqualTo(origin.fenceOf(child));
+        }
     }
 
     /** The number is the position in the order of all appends. */
@@ -114,9 +129,13 @@ final class KeyFenceSimulationTest {
         private int appends;
 
         Run(int seed, GrowthTerms terms) {
+            this(seed, terms, false);
+        }
+
+        Run(int seed, GrowthTerms terms, boolean indexed) {
             random = new Random(seed);
             String order = terms.equals(GrowthTerms.PLAIN) ? "none" : "preserve";
-            var config = Map.of("key.order", order, "min.insync.replicas", "1");
+            var config = Map.of("key.order", order, "key.index", Boolean.toString(indexed), "min.insync.replicas", "1");
             metadata.elsewhere(new Command.CreateTopic(ID, "t", false, config, List.of(List.of(BROKER))));
             for (int step = 0; step < STEPS; step++) {
                 int count = topic().partitions().size();
