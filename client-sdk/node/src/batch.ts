@@ -13,14 +13,11 @@ const MAGIC = 1;
 const HEADER_BYTES = 92;
 const CODEC_BITS = 0b111;
 const CONTROL_BIT = 1 << 5;
-/** The batch only tells the brokers to erase a key that has moved to another partition. */
-const INHERITED_FLAG = 1 << 2;
 /** The records of a whole batch would survive garbage collections while they wait for the handler. */
 const PART_RECORDS = 64;
 const RECORD_TAG = 0x0a;
 const AT = {
   attributes: 1,
-  flags: 3,
   length: 4,
   baseOffset: 8,
   leaderEpoch: 16,
@@ -105,7 +102,7 @@ function* decodeParts(from: Partition, batch: Buffer): Generator<Batch> {
   const epoch = batch.readBigInt64BE(AT.leaderEpoch);
   let offset = batch.readBigInt64BE(AT.baseOffset);
   const end = { offset: offset + BigInt(batch.readInt32BE(AT.lastOffsetDelta) + 1), epoch };
-  if (attributes & CONTROL_BIT || batch.readUInt8(AT.flags) & INHERITED_FLAG) return yield { records: [], end };
+  if (attributes & CONTROL_BIT) return yield { records: [], end };
   const count = batch.readInt32BE(AT.count);
   const baseTime = Number(batch.readBigInt64BE(AT.baseTime));
   const section = new Reader(decompress(attributes & CODEC_BITS, batch.subarray(HEADER_BYTES)));
