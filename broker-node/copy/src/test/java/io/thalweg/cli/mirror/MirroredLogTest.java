@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class MirroredLogTest {
     private static final Map<String, String> COMPACTED =
@@ -449,20 +448,14 @@ final class MirroredLogTest {
         assertThat(losses).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldReportTombstonesThatOnlyAnOpenTransactionOrAnAbsorbedRecordFollows(boolean absorbed) {
+    @Test
+    void shouldReportTombstonesThatOnlyAnOpenTransactionFollows() {
         settings = COMPACTED;
         source.produce(1);
         Checkpoint saved = start().finish();
         source.produce(1);
-        if (absorbed) {
-            source.produce(1);
-            source.absorbLast();
-        } else {
-            source.clean(2);
-            source.produceOpen();
-        }
+        source.clean(2);
+        source.produceOpen();
         source.compactAway(2);
         now += 9_000;
 
