@@ -245,7 +245,7 @@ public final class PartitionReader {
                 || needsTierToValidate(before, offset, positionEpoch)
                 || refusal(before, offset, positionEpoch) != null
                 || before.transactions().hasBatchesFrom(offset)
-                || offset < before.layout().erasures().markEnd()
+                || (mode.plain() && offset < before.layout().erasures().markEnd())
                 || tail.read(offset, end, 1) != null) {
             return null;
         }
