@@ -35,6 +35,7 @@ import io.thalweg.broker.rpc.produce.KeyOrderGate;
 import io.thalweg.broker.rpc.produce.ProduceEndpoint;
 import io.thalweg.broker.rpc.produce.ProduceParts;
 import io.thalweg.broker.rpc.produce.ProducerIds;
+import io.thalweg.broker.rpc.produce.RecentGrowths;
 import io.thalweg.broker.rpc.produce.RewriteQueues;
 import io.thalweg.broker.rpc.produce.SchemaIdCheck;
 import io.thalweg.broker.rpc.queue.admin.GuardedGroups;
@@ -138,6 +139,7 @@ final class ClientServices {
     private final Executor fileMoves;
     private final ScheduledExecutorService timer;
     private final SchemaEndpoint schemas;
+    private final RecentGrowths growths;
 
     ClientServices(
             Sources sources,
@@ -168,10 +170,16 @@ final class ClientServices {
                 authorization.audit());
         var metadata = new MetadataChanges(sources.membership().proposer(), sources.view(), UUID::randomUUID);
         var images = new FreshImages(metadata);
+        this.growths = new RecentGrowths(
+                sources.view(),
+                sources.membership().self(),
+                sources.membership().channels(),
+                clock.nanos());
         sources.rewrites()
                 .keepOrderWith(new KeyOrderGate(
                         sources.view(),
                         sources.partitions(),
+                        growths,
                         command -> metadata.propose(command, false).thenCompose(_ -> images.next()),
                         clock.nanos()));
     }
@@ -217,6 +225,10 @@ final class ClientServices {
     /** Those in the brokers' configuration. */
     Supplier<TopicDefaults> topicDefaults() {
         return sources.membership().shared()::topicDefaults;
+    }
+
+    RecentGrowths growths() {
+        return growths;
     }
 
     NodeQueues queues() {
@@ -348,7 +360,7 @@ final class ClientServices {
                 new MetadataChanges(sources.membership().proposer(), sources.view(), UUID::randomUUID),
                 sources.membership().voters(),
                 topicRules(),
-                new AdminEndpoint.PeerWork(sources.membership().channels(), sources.tierEnabler()),
+                new AdminEndpoint.PeerWork(sources.membership().channels(), sources.tierEnabler(), growths::metadataOf),
                 new LocalSignals(
                         sources.membership()::diskDelayMillis,
                         sources.membership().cpu()::isLasting,

@@ -17,6 +17,7 @@ import io.thalweg.broker.kafka.cluster.ClusterApis;
 import io.thalweg.broker.kafka.fetch.FetchApis;
 import io.thalweg.broker.kafka.fetch.SessionMemory;
 import io.thalweg.broker.kafka.group.GroupApis;
+import io.thalweg.broker.kafka.produce.GrowthNotices;
 import io.thalweg.broker.kafka.produce.ProduceApis;
 import io.thalweg.broker.kafka.security.SecurityApis;
 import io.thalweg.broker.kafka.share.ShareApis;
@@ -53,8 +54,9 @@ final class NodeKafka {
         ApiTable table = new ApiTable();
         NewTopics newTopics =
                 new NewTopics(settings.createsTopics(), settings.defaultPartitions(), services.topicDefaults());
-        ClusterApis.addTo(table, parts, newTopics);
-        ProduceApis.addTo(table, parts);
+        var notices = new GrowthNotices(parts, services.growths());
+        ClusterApis.addTo(table, parts, newTopics, notices);
+        ProduceApis.addTo(table, parts, notices);
         FetchApis.addTo(table, parts, fetchSessions(metrics), settings.sendfile());
         var loggers = new LoggerConfigs(logLevels(), security.authorization().audit());
         AdminApis.addTo(

@@ -13,6 +13,7 @@ public final class ClientSoftware {
 
     private volatile boolean verifiesChecksums;
     private volatile boolean resetsAfterFetch;
+    private volatile boolean consumes;
     private volatile @Nullable DefaultHash hash;
 
     public static ClientSoftware of(KafkaConnection connection) {
@@ -30,6 +31,15 @@ public final class ClientSoftware {
         } else {
             hash = name.equals(SARAMA) ? DefaultHash.FNV1A : null;
         }
+    }
+
+    void onConsuming() {
+        consumes = true;
+    }
+
+    /** Whether it has fetched or joined a group on this connection. */
+    public boolean consumes() {
+        return consumes;
     }
 
     /** The hash of its default partitioner, or null if the library is unknown. */

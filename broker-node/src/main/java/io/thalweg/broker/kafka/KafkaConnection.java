@@ -351,6 +351,9 @@ public final class KafkaConnection {
     }
 
     private void start(ApiTable.Api api, short version, ByteBuffer frame) {
+        if (WAITING_APIS.contains(api.key())) {
+            ClientSoftware.of(this).onConsuming();
+        }
         int bytes = frame.remaining();
         RequestHeaderData header;
         ApiMessage request;

@@ -5,6 +5,7 @@ import io.thalweg.broker.kafka.ClientSoftware;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.KafkaRelease;
 import io.thalweg.broker.kafka.NewTopics;
+import io.thalweg.broker.kafka.produce.GrowthNotices;
 import io.thalweg.metadata.image.ClusterImage;
 import java.util.concurrent.CompletableFuture;
 import thalweg.shaded.kafka.common.message.ApiVersionsRequestData;
@@ -32,13 +33,13 @@ public final class ClusterApis {
 
     private ClusterApis() {}
 
-    public static void addTo(ApiTable table, KafkaParts parts, NewTopics newTopics) {
+    public static void addTo(ApiTable table, KafkaParts parts, NewTopics newTopics, GrowthNotices notices) {
         table.add(ApiKeys.API_VERSIONS, 0, 4, ApiVersionsRequestData.class, (request, call) -> {
             ClientSoftware.of(call.connection()).onNamed(request.clientSoftwareName());
             return CompletableFuture.completedFuture(
                     withFeatures(versions(table), call.version(), parts.view().image()));
         });
-        table.add(ApiKeys.METADATA, 0, 13, MetadataRequestData.class, new MetadataApi(parts, newTopics));
+        table.add(ApiKeys.METADATA, 0, 13, MetadataRequestData.class, new MetadataApi(parts, newTopics, notices));
     }
 
     /** Clients keep the features with the highest epoch. The feature level serves as that, because it only rises. */

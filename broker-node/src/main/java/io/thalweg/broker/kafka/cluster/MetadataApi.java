@@ -4,6 +4,7 @@ import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.NewTopics;
+import io.thalweg.broker.kafka.produce.GrowthNotices;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
@@ -35,9 +36,11 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
 
     private final KafkaParts parts;
     private final NewTopics newTopics;
+    private final GrowthNotices notices;
     private final RecentDeletions deletions = new RecentDeletions();
 
-    MetadataApi(KafkaParts parts, NewTopics newTopics) {
+    MetadataApi(KafkaParts parts, NewTopics newTopics, GrowthNotices notices) {
+        this.notices = notices;
         this.parts = parts;
         this.newTopics = newTopics;
     }
@@ -47,7 +50,12 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
         Map<String, Errors> whyMissing = new ConcurrentHashMap<>();
         return createMissing(request, call, whyMissing)
                 .thenApplyAsync(
-                        done -> new MetadataAnswer(parts.view().image(), request, call, whyMissing).build(parts.self()),
+                        done -> {
+                            var answer = new MetadataAnswer(parts.view().image(), request, call, whyMissing)
+                                    .build(parts.self());
+                            notices.onMetadata(call, request, answer);
+                            return answer;
+                        },
                         parts.handlers());
     }
 

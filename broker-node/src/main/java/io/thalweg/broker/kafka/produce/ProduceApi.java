@@ -1,6 +1,5 @@
 package io.thalweg.broker.kafka.produce;
 
-import io.thalweg.broker.kafka.ClientSoftware;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.producer.ProducerTable;
@@ -9,7 +8,6 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.produce.AppendBudget;
 import io.thalweg.broker.rpc.produce.Appender;
 import io.thalweg.broker.runtime.access.AppendRequest;
-import io.thalweg.broker.runtime.access.KeyClaim;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.proto.v1.ErrorReason;
@@ -38,11 +36,11 @@ final class ProduceApi {
     private final StableLeaders leaders;
     private final GrowthNotices notices;
 
-    ProduceApi(KafkaParts parts) {
+    ProduceApi(KafkaParts parts, GrowthNotices notices) {
         this.parts = parts;
         this.invalidRecords = new InvalidRecords(parts.nanos());
         this.appender = Appender.of(parts.data().produce(), parts.wallMillis(), parts.nanos());
-        this.notices = new GrowthNotices(parts);
+        this.notices = notices;
         this.leaders = new StableLeaders(parts.view()::image);
         parts.timer().scheduleWithFixedDelay(leaders::sample, 0, StableLeaders.SAMPLE_SECONDS, TimeUnit.SECONDS);
     }
@@ -129,12 +127,7 @@ final class ProduceApi {
             ProducerTable.allowAnySequence(append.batch());
         }
         boolean atLimit = openAppends.open(append);
-        var claim = new KeyClaim(
-                KeyClaim.UNSTATED,
-                false,
-                false,
-                ClientSoftware.of(call.connection()).usualHash(call.clientId()));
-        appender.append(append.with(claim), call.connection(), outcome -> {
+        appender.append(append.with(notices.claimOf(call)), call.connection(), outcome -> {
             Failure failure = outcome.failure();
             if (failure != null && failure.reason() == ErrorReason.ERROR_REASON_PARTITIONS_CHANGED) {
                 notices.onStale(call, append.partition().topic());

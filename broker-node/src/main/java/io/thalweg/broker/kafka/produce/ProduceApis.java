@@ -10,8 +10,8 @@ public final class ProduceApis {
 
     private ProduceApis() {}
 
-    public static void addTo(ApiTable table, KafkaParts parts) {
-        ProduceApi produce = new ProduceApi(parts);
+    public static void addTo(ApiTable table, KafkaParts parts, GrowthNotices notices) {
+        ProduceApi produce = new ProduceApi(parts, notices);
         table.add(ApiKeys.PRODUCE, 3, 12, ProduceRequestData.class, produce::answer);
         table.stream(ApiKeys.PRODUCE, (call, bytes) -> new StreamedProduce(produce, parts, call, bytes));
     }

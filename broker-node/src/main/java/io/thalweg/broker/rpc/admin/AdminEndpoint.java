@@ -134,11 +134,11 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     public record Settings(String listener, int consumerSessionMillis, Supplier<TopicDefaults> topicDefaults) {}
 
     /**
-     * The parts of the service that call other brokers.
+     * The parts of the service that call or serve other brokers.
      *
      * @param leaders asks other brokers for positions
      */
-    public record PeerWork(LeaderAsker leaders, TierEnabler tiering) {}
+    public record PeerWork(LeaderAsker leaders, TierEnabler tiering, KnownWriters writers) {}
 
     /**
      * Creates the service.
@@ -179,7 +179,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.topics = new TopicDescriber(view, images, answers, hints, peers.leaders());
         this.changes = marked -> new TopicChanges(rules, images, marked, topics::describe);
         this.cluster = new ClusterDescriber(answers);
-        this.positions = new LocalPositions(view, partitions, hints, self, "peer".equals(listener));
+        this.positions = new LocalPositions(view, partitions, hints, self, "peer".equals(listener), peers.writers());
         this.drains = new DrainWait(view);
         this.groupSettings = marked -> new GroupSettingCalls(images, marked, settings.consumerSessionMillis());
         this.rates = marked -> new BrokerRateChanges(images, marked);

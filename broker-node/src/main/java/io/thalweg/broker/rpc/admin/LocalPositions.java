@@ -32,8 +32,16 @@ final class LocalPositions {
     private final LeaderHints hints;
     private final BrokerId self;
     private final boolean forBrokers;
+    private final KnownWriters writers;
 
-    LocalPositions(ImageView view, PartitionAccess partitions, LeaderHints hints, BrokerId self, boolean forBrokers) {
+    LocalPositions(
+            ImageView view,
+            PartitionAccess partitions,
+            LeaderHints hints,
+            BrokerId self,
+            boolean forBrokers,
+            KnownWriters writers) {
+        this.writers = writers;
         this.forBrokers = forBrokers;
         this.view = view;
         this.partitions = partitions;
@@ -61,6 +69,9 @@ final class LocalPositions {
         for (int index : wanted) {
             response.addPositions(
                     position(PartitionLookup.partition(image, topic, index).id()));
+        }
+        if (forBrokers && request.getWriter() != 0) {
+            response.setWriter(writers.metadataOf(topic, request.getWriter()));
         }
         return forBrokers && request.getSampleKeys()
                 ? new KeySampler(partitions, topic.id()).addTo(response.build())

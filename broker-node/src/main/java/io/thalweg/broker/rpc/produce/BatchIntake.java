@@ -70,7 +70,8 @@ public final class BatchIntake {
         }
         boolean keyless = request.hasHasKeys() && !request.getHasKeys();
         int count = request.hasPartitionCount() ? request.getPartitionCount() : KeyClaim.UNSTATED;
-        return new KeyClaim(keyless ? 0 : count, request.hasPartitionCount(), keyless, DefaultHash.MURMUR2);
+        return new KeyClaim(
+                keyless ? 0 : count, request.hasPartitionCount(), keyless, DefaultHash.MURMUR2, KeyClaim.NO_CLIENT);
     }
 
     /** Refuses the brokers' own topics. */

@@ -37,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  * count with its own. Thread-safe, never blocks.
  */
 public final class KeyOrderGate {
-    /** Longer than Kafka's clients keep their metadata by default, which is at most ten minutes. */
-    private static final long CHECK_NANOS = TimeUnit.MINUTES.toNanos(15);
-
     /** Without this delay, the three retries of Sarama would last only 300 ms. */
     private static final long SHORT_HOLD_MILLIS = 1_000;
 
@@ -48,6 +45,7 @@ public final class KeyOrderGate {
 
     private final ImageView view;
     private final PartitionAccess partitions;
+    private final RecentGrowths growths;
     private final Function<Command, CompletableFuture<?>> metadata;
     private final LongSupplier nanos;
     private final Map<TopicId, CompletableFuture<?>> marking = new ConcurrentHashMap<>();
@@ -61,10 +59,12 @@ public final class KeyOrderGate {
     public KeyOrderGate(
             ImageView view,
             PartitionAccess partitions,
+            RecentGrowths growths,
             Function<Command, CompletableFuture<?>> metadata,
             LongSupplier nanos) {
         this.view = view;
         this.partitions = partitions;
+        this.growths = growths;
         this.metadata = metadata;
         this.nanos = nanos;
         this.firstImageIndex = view.image().index();
@@ -85,7 +85,10 @@ public final class KeyOrderGate {
                 && !request.claim().keyless()
                 && !topic.internal()
                 && view.image().counters().featureLevel() >= FeatureLevel.KEY_ORDER;
-        if ((!unmarked && topic.growth().splits().isEmpty()) || request.batch().isControl()) {
+        if ((!unmarked
+                        && topic.growth().splits().isEmpty()
+                        && growths.formerCounts(topic).isEmpty())
+                || request.batch().isControl()) {
             return null;
         }
         boolean closed = !request.batch().isCopy()
@@ -94,23 +97,24 @@ public final class KeyOrderGate {
     }
 
     private @Nullable CompletableFuture<StaleKeys> check(Topic topic, AppendRequest request) {
-        List<Split> splits = topic.growth().splits();
         int index = request.partition().index();
         int count = topic.partitions().size();
         if (request.claim().count() != KeyClaim.UNSTATED
                 || request.batch().isCopy()
-                || splits.isEmpty()
-                || splits.getLast().count() != count
-                || index >= splits.getLast().formerCount()
                 || !topic.config().keyOrder()
                 || topic.config().keyIndex()) {
+            return null;
+        }
+        Split split = topic.growth().originOf(count - 1);
+        List<Integer> unsplit = split == null ? growths.formerCounts(topic) : List.of();
+        if (split == null ? unsplit.isEmpty() || index >= unsplit.getFirst() : index >= split.formerCount()) {
             return null;
         }
         Check check = checks.get(request.partition());
         if (check == null || check.count() != count) {
             if (!(partitions.positions(request.partition()) instanceof Outcome.Found<PartitionPositions>(var log)
                     && log.leading())) {
-                return CompletableFuture.completedFuture(new StaleKeys(topic, index, List.of()));
+                return CompletableFuture.completedFuture(new StaleKeys(topic, index, unsplit, List.of()));
             }
             check = new Check(
                     count,
@@ -118,10 +122,10 @@ public final class KeyOrderGate {
                     CompletableFuture.supplyAsync(
                                     () -> BatchKeyList.latest(partitions, log), Thread::startVirtualThread)
                             .exceptionally(_ -> List.of())
-                            .thenApply(keys -> new StaleKeys(topic, index, keys)));
+                            .thenApply(keys -> new StaleKeys(topic, index, unsplit, keys)));
             checks.put(request.partition(), check);
         }
-        return nanos.getAsLong() - check.beganNanos() < CHECK_NANOS ? check.keys() : null;
+        return nanos.getAsLong() - check.beganNanos() < RecentGrowths.RETENTION_NANOS ? check.keys() : null;
     }
 
     private CompletableFuture<?> mark(TopicId topic) {
@@ -148,6 +152,7 @@ public final class KeyOrderGate {
         private boolean unmarked;
         private boolean keyless;
         private boolean proposed;
+        private @Nullable CompletableFuture<Integer> inferred;
 
         private Passage(
                 Topic topic,
@@ -199,7 +204,13 @@ public final class KeyOrderGate {
                 require(leftNanos > 0, "The partition is new, and waits for its parent to hand over its keys");
                 return opening(Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(SHORT_HOLD_MILLIS)));
             }
-            return staleKeys == null || staleKeys.isDone() ? null : staleKeys;
+            if (keyless || staleKeys == null) {
+                return null;
+            }
+            if (inferred == null && staleKeys.isDone()) {
+                inferred = infer(staleKeys.join());
+            }
+            return inferred == null ? staleKeys : inferred.isDone() ? null : inferred;
         }
 
         private boolean isOpen() {
@@ -241,17 +252,25 @@ public final class KeyOrderGate {
 
         /** The count of a batch that states none, once there is no obstacle. */
         int inferredCount() {
+            return inferred != null
+                    ? inferred.join()
+                    : keyless ? 0 : topic.partitions().size();
+        }
+
+        private CompletableFuture<Integer> infer(StaleKeys known) {
             int present = topic.partitions().size();
-            if (keyless || staleKeys == null) {
-                return keyless ? 0 : present;
-            }
-            StaleKeys known = staleKeys.join();
-            int count = known.countOf(
-                    BatchKeyList.of(request.batch()), request.claim().usualHash());
+            KeyClaim claim = request.claim();
+            List<byte[]> keys = BatchKeyList.of(request.batch());
+            int count = known.countOf(keys, claim.usualHash());
             // A growth from before this broker's start may be years old, so a guess must not reject a batch.
             boolean recent = topic.growth().grownIndex() > firstImageIndex
                     || !topic.growth().isFenced();
-            return recent || known.isRecognized() ? count : present;
+            if (count == present || !(recent || known.isRecognized())) {
+                return CompletableFuture.completedFuture(present);
+            }
+            return known.mayBeCurrent(keys, claim.usualHash())
+                    ? growths.mayBeOutdated(topic, claim.client()).thenApply(outdated -> outdated ? count : present)
+                    : CompletableFuture.completedFuture(count);
         }
     }
 

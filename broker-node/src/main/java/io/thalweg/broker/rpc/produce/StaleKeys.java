@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Infers the partition count of a batch whose writer states none, for one parent. The candidates are the hashes that
  * fit the keys in its log. A batch that no candidate explains was placed by the application, and counts as current.
- * Where candidates disagree, the default of the writer's library decides, or else the lowest count. Thread-safe.
+ * Where candidates disagree, the default of the writer's library decides, or else the lowest count. That is a
+ * guess if the writer may use another hash, see {@link #mayBeCurrent}. Thread-safe.
  */
 final class StaleKeys {
     /** A wrong hash places that many different keys correctly at most once in 2^40 times. */
@@ -27,22 +28,27 @@ final class StaleKeys {
 
     private final Topic topic;
     private final int partition;
+    private final List<Integer> unsplitCounts;
     private volatile Set<DefaultHash> candidates;
 
     /** For each candidate, the hashes of the latest keys, as long as it places them here by the present count. */
     @GuardedBy("this")
     private final Map<DefaultHash, Set<Long>> streaks = new EnumMap<>(DefaultHash.class);
 
-    /** @param logged different keys of the partition's log */
-    StaleKeys(Topic topic, int partition, Collection<byte[]> logged) {
+    /**
+     * @param unsplitCounts the former counts, if the topic has lately grown without a split; the latest first
+     * @param logged different keys of the partition's log
+     */
+    StaleKeys(Topic topic, int partition, List<Integer> unsplitCounts, Collection<byte[]> logged) {
         this.topic = topic;
         this.partition = partition;
+        this.unsplitCounts = unsplitCounts;
         Map<DefaultHash, Long> fits = new EnumMap<>(DefaultHash.class);
         for (DefaultHash hash : DefaultHash.values()) {
             fits.put(
                     hash,
                     logged.stream()
-                            .filter(key -> countOf(topic, partition, hash.of(key)) != NO_COUNT)
+                            .filter(key -> countOf(hash.of(key)) != NO_COUNT)
                             .count());
         }
         // Some records may have explicit partitions.
@@ -64,6 +70,14 @@ final class StaleKeys {
         return NO_COUNT;
     }
 
+    private int countOf(long hash) {
+        int count = countOf(topic, partition, hash);
+        for (int at = 0; count == NO_COUNT && at < unsplitCounts.size(); at++) {
+            count = hash % unsplitCounts.get(at) == partition ? unsplitCounts.get(at) : NO_COUNT;
+        }
+        return count;
+    }
+
     /** Whether the keys so far fit exactly one hash. */
     boolean isRecognized() {
         return candidates.size() == 1;
@@ -78,14 +92,36 @@ final class StaleKeys {
         for (DefaultHash hash : candidates) {
             int count = present;
             for (byte[] key : keys) {
-                count = Math.min(count, countOf(topic, partition, hash.of(key)));
+                count = Math.min(count, countOf(hash.of(key)));
             }
             if (count != NO_COUNT && hash == usual) {
                 return count;
             }
+            if (hash == usual && !mayUseAnother(usual)) {
+                return present;
+            }
             lowest = count == NO_COUNT ? lowest : Math.min(lowest, count);
         }
         return lowest;
+    }
+
+    /**
+     * Whether a writer with the present count could have sent the keys, so that only its metadata can tell. After a
+     * growth without a split, the log does not even show whether keys are placed by a hash.
+     */
+    boolean mayBeCurrent(List<byte[]> keys, @Nullable DefaultHash usual) {
+        return !unsplitCounts.isEmpty()
+                || (usual != null && placesHere(usual, keys))
+                || (mayUseAnother(usual) && candidates.stream().anyMatch(hash -> placesHere(hash, keys)));
+    }
+
+    /** In librdkafka, the hash is a setting. */
+    private static boolean mayUseAnother(@Nullable DefaultHash usual) {
+        return usual == null || usual == DefaultHash.CRC;
+    }
+
+    private boolean placesHere(DefaultHash hash, List<byte[]> keys) {
+        return keys.stream().allMatch(key -> hash.of(key) % topic.partitions().size() == partition);
     }
 
     /** A log with few keys fits several hashes, and the log of a single partition fits all. */

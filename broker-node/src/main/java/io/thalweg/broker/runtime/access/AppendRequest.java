@@ -146,7 +146,7 @@ public record AppendRequest(
     public AppendRequest withPartitionCount(int count) {
         return count == claim.count()
                 ? this
-                : with(new KeyClaim(count, claim.stated(), claim.keyless(), claim.usualHash()));
+                : with(new KeyClaim(count, claim.stated(), claim.keyless(), claim.usualHash(), claim.client()));
     }
 
     /** The request as a replica takes it at this time. */

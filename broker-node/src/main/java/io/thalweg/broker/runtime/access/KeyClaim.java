@@ -10,12 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param stated whether the writer has named the count, and can thus move the records of a rejected batch
  * @param keyless whether it says that no record has a key
  * @param usualHash the default of its library; null if the library is unknown
+ * @param client a hash of the user, client id and address of a Kafka client, or {@link #NO_CLIENT}
  */
 public record KeyClaim(
         int count,
         boolean stated,
         boolean keyless,
-        @Nullable DefaultHash usualHash) {
+        @Nullable DefaultHash usualHash,
+        long client) {
     public static final int UNSTATED = -1;
-    public static final KeyClaim NONE = new KeyClaim(UNSTATED, false, false, DefaultHash.MURMUR2);
+    public static final long NO_CLIENT = 0;
+    public static final KeyClaim NONE = new KeyClaim(UNSTATED, false, false, DefaultHash.MURMUR2, NO_CLIENT);
 }

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyFence {
     static final long MIN_OPEN_MILLIS = 2_000;
+    /** If all known writers state their counts, and so lose nothing by a rejection. Idle ones reload meanwhile. */
+    static final long BRIEF_OPEN_MILLIS = 500;
     /** Longer than a closed child delays a batch, because stale batches can wait behind that one. */
     static final long QUIET_MILLIS = 1_500;
 
@@ -29,19 +31,25 @@ final class KeyFence {
     private int count;
 
     private boolean closed;
+    private boolean seenStated;
+    private boolean seenUnstated;
     private @Nullable Switch pending;
 
     /** The split that waits for this partition's fence. */
     private static final class Switch {
         private final int parent;
         private final Split split;
+        /** Whether the leader was accepting batches before the split, so that it knows the writers. */
+        private boolean knowsWriters;
+
         private long epoch = NONE;
         private long beganMillis;
         private long staleMillis;
         private long sealedEnd = NONE;
         private long proposeMillis;
 
-        Switch(int parent, Split split) {
+        Switch(int parent, Split split, boolean knowsWriters) {
+            this.knowsWriters = knowsWriters;
             this.parent = parent;
             this.split = split;
         }
@@ -58,7 +66,7 @@ final class KeyFence {
         if (split == null || closed) {
             pending = null;
         } else if (pending == null || pending.split.formerCount() != split.formerCount()) {
-            pending = new Switch(partition, split);
+            pending = new Switch(partition, split, seenStated);
         }
     }
 
@@ -70,6 +78,10 @@ final class KeyFence {
     @Nullable
     Rejection refusal(RecordBatch batch, KeyClaim claim, long nowMillis) {
         int placedBy = claim.count();
+        if (placedBy > 0 && !batch.isControl()) {
+            seenStated |= claim.stated();
+            seenUnstated |= !claim.stated();
+        }
         if ((!closed && (placedBy <= 0 || placedBy >= count)) || batch.isCopy() || batch.isControl()) {
             return null;
         }
@@ -101,6 +113,7 @@ final class KeyFence {
             return null;
         }
         if (current.epoch != live.leaderEpoch().value()) {
+            current.knowsWriters &= current.epoch == NONE;
             current.epoch = live.leaderEpoch().value();
             current.beganMillis = nowMillis;
             current.staleMillis = nowMillis;
@@ -108,7 +121,9 @@ final class KeyFence {
             current.sealedEnd = NONE;
         }
         long openMillis = nowMillis - current.beganMillis;
-        boolean quiet = openMillis >= MIN_OPEN_MILLIS && nowMillis - current.staleMillis >= QUIET_MILLIS;
+        boolean quiet = current.knowsWriters && !seenUnstated
+                ? openMillis >= BRIEF_OPEN_MILLIS
+                : openMillis >= MIN_OPEN_MILLIS && nowMillis - current.staleMillis >= QUIET_MILLIS;
         if (current.sealedEnd == NONE && !holdsAppends && (quiet || openMillis >= MAX_OPEN_MILLIS)) {
             current.sealedEnd = live.logEnd();
         }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.app.kafka;
 
+import static io.thalweg.broker.app.TestCluster.soon;
 import static io.thalweg.broker.record.KafkaLibrary.placed;
 import static io.thalweg.broker.record.KafkaLibrary.records;
 import static io.thalweg.broker.record.KafkaLibrary.sent;
@@ -28,14 +29,20 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -99,6 +106,53 @@ final class KafkaProduceIT {
         assertThat(log.readNatively()).isEqualTo(acknowledged);
         assertThat(log.offsetAt(records.get(300).timestamp()))
                 .isEqualTo(acknowledged.get(300).offset());
+    }
+
+    @Test
+    void shouldAcceptEachCorrectKeyOfAnUnknownLibraryAfterAGrowthFromOnePartition() throws Exception {
+        Log log = new Log("split", Map.of());
+        try (var producer = cluster.producer()) {
+            producer.send(new ProducerRecord<>(log.name, "key", "value")).get();
+        }
+        log.grow(2);
+        soon(() -> assertThat(log.client.metadata(log.name).getTopics(0).getSplitsList())
+                .anyMatch(split -> split.getFences(0) >= 0));
+
+        assertThat(keyedBatches(hash -> hash % 2 == 0)).map(log::errorOf).containsOnly(Errors.NONE.code());
+    }
+
+    @Test
+    void shouldRejectFirstKeysByAFormerCountUntilAnyBrokerHasToldTheNewOne() throws Exception {
+        Log log = new Log("keyless", Map.of());
+        int other = log.leader % 3 + 1;
+        try (RawKafka idle = cluster.raw(other)) {
+            assertThat(log.partitionsTold(idle)).isOne();
+            log.grow(3);
+            assertThat(idle.awaitEnd()).isEmpty();
+        }
+        soon(() -> assertThat(log.client.metadata(log.name).getTopics(0).getPartitionsCount())
+                .isEqualTo(3));
+        List<ByteBuffer> current = keyedBatches(hash -> hash % 3 == 0);
+
+        try (RawKafka reloading = cluster.raw(other)) {
+            assertThat(keyedBatches(hash -> hash % 3 != 0))
+                    .map(log::errorOf)
+                    .containsOnly(Errors.INVALID_RECORD.code());
+
+            assertThat(log.partitionsTold(reloading)).isEqualTo(3);
+            soon(() -> assertThat(current).map(log::errorOf).containsOnly(Errors.NONE.code()));
+        }
+    }
+
+    /** Ten batches of one key each, whose murmur2 hash is wanted. */
+    private static List<ByteBuffer> keyedBatches(IntPredicate wanted) {
+        return IntStream.range(0, 100)
+                .mapToObj(number -> Utils.utf8("key-" + number))
+                .filter(key -> wanted.test(Utils.toPositive(Utils.murmur2(key))))
+                .limit(10)
+                .map(key -> MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(key, key))
+                        .buffer())
+                .toList();
     }
 
     @Test
@@ -355,6 +409,30 @@ final class KafkaProduceIT {
 
         PartitionProduceResponse produce(RawKafka raw, ByteBuffer batch) {
             return only(raw.ask(request(-1, batch), NEWEST, ProduceResponseData.class));
+        }
+
+        /** Uses a new connection, because the broker may close one after a stale batch. */
+        short errorOf(ByteBuffer batch) {
+            try (RawKafka raw = cluster.raw(leader)) {
+                return produce(raw, batch.duplicate()).errorCode();
+            }
+        }
+
+        void grow(int partitions) throws Exception {
+            try (var admin = cluster.admin()) {
+                admin.createPartitions(Map.of(name, NewPartitions.increaseTo(partitions)))
+                        .all()
+                        .get();
+            }
+        }
+
+        int partitionsTold(RawKafka raw) {
+            var request = new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(name)));
+            return raw.ask(request, NEWEST, MetadataResponseData.class)
+                    .topics()
+                    .find(name)
+                    .partitions()
+                    .size();
         }
 
         long offsetAt(long timeMillis) {

@@ -21,6 +21,7 @@ import io.thalweg.proto.v1.DescribeClusterResponse;
 import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.ReportReplicasRequest;
 import io.thalweg.proto.v1.ReportReplicasResponse;
+import io.thalweg.proto.v1.WriterMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +43,10 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
                     this,
                     () -> (before, after, force, sizes) -> CompletableFuture.completedFuture(List.of()),
                     UndoPolicy.NONE),
-            new AdminEndpoint.PeerWork((peer, request) -> new CompletableFuture<>(), TierEnablerTest.enabler()),
+            new AdminEndpoint.PeerWork(
+                    (peer, request) -> new CompletableFuture<>(),
+                    TierEnablerTest.enabler(),
+                    (_, _) -> WriterMetadata.WRITER_METADATA_UNSPECIFIED),
             new LocalSignals(
                     () -> 0, () -> false, new ClientActivity(() -> 0), List::of, () -> false, () -> VoterSet.UNKNOWN),
             () -> 2,

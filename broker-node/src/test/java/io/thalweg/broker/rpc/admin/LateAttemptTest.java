@@ -41,6 +41,7 @@ import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.EnableTieringRequest;
 import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
 import io.thalweg.proto.v1.ReassignPartitionsRequest;
+import io.thalweg.proto.v1.WriterMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -336,7 +337,10 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
                         this,
                         () -> (before, after, force, sizes) -> CompletableFuture.completedFuture(List.of()),
                         UndoPolicy.NONE),
-                new AdminEndpoint.PeerWork((peer, request) -> new CompletableFuture<>(), TierEnablerTest.enabler()),
+                new AdminEndpoint.PeerWork(
+                        (peer, request) -> new CompletableFuture<>(),
+                        TierEnablerTest.enabler(),
+                        (_, _) -> WriterMetadata.WRITER_METADATA_UNSPECIFIED),
                 new LocalSignals(
                         () -> 0,
                         () -> false,

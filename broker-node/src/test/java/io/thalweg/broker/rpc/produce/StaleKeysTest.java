@@ -30,7 +30,7 @@ final class StaleKeysTest {
     @EnumSource
     void shouldJudgeEachKeyByTheHashOfTheLogWhateverTheLibrary(DefaultHash hash) {
         List<byte[]> logged = keys(key -> hash.of(key) % 3 == 0);
-        var stale = new StaleKeys(split(3, 6), 0, logged);
+        var stale = new StaleKeys(split(3, 6), 0, List.of(), logged);
         for (byte[] key : logged) {
             assertThat(stale.countOf(List.of(key), DefaultHash.CRC)).isEqualTo(hash.of(key) % 6 == 0 ? 6 : 3);
         }
@@ -39,7 +39,7 @@ final class StaleKeysTest {
     @ParameterizedTest
     @EnumSource
     void shouldMissNoMovedKeyOfASinglePartitionAndThenLearnTheHash(DefaultHash hash) {
-        var stale = new StaleKeys(split(1, 2), 0, keys(_ -> true));
+        var stale = new StaleKeys(split(1, 2), 0, List.of(), keys(_ -> true));
         keys(key -> hash.of(key) % 2 == 1)
                 .forEach(key -> assertThat(stale.countOf(List.of(key), null)).isOne());
         assertThat(stale.countOf(keys(key -> hash.of(key) % 2 == 0), null)).isEqualTo(2);
@@ -47,10 +47,32 @@ final class StaleKeysTest {
 
     @Test
     void shouldAcceptKeysThatTheApplicationPlaces() {
-        var stale = new StaleKeys(split(3, 6), 0, keys(_ -> true));
+        var stale = new StaleKeys(split(3, 6), 0, List.of(), keys(_ -> true));
         keys(_ -> true)
                 .forEach(key -> assertThat(stale.countOf(List.of(key), DefaultHash.MURMUR2))
                         .isEqualTo(6));
+    }
+
+    @Test
+    void shouldDoubtOnlyTheHashOfALibraryThatMayUseAnother() {
+        var stale = new StaleKeys(split(1, 2), 0, List.of(), keys(_ -> true));
+        for (byte[] key : keys(key -> DefaultHash.MURMUR2.of(key) % 2 == 0)) {
+            assertThat(stale.mayBeCurrent(List.of(key), DefaultHash.CRC)).isTrue();
+            assertThat(stale.mayBeCurrent(List.of(key), null)).isTrue();
+        }
+        for (byte[] key : keys(key -> DefaultHash.MURMUR2.of(key) % 2 == 1)) {
+            assertThat(stale.mayBeCurrent(List.of(key), DefaultHash.MURMUR2)).isFalse();
+        }
+        assertThat(stale.mayBeCurrent(keys(_ -> true), null)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldFindTheFirstKeysThatUseTheCountFromBeforeAKeylessGrowth(DefaultHash hash) {
+        var stale = new StaleKeys(split(1, 8).with(TopicGrowth.NONE), 1, List.of(3), List.of());
+        for (byte[] key : keys(key -> hash.of(key) % 3 == 1 || hash.of(key) % 8 == 1)) {
+            assertThat(stale.countOf(List.of(key), hash)).isEqualTo(hash.of(key) % 8 == 1 ? 8 : 3);
+        }
     }
 
     private static Topic split(int from, int to) {

@@ -80,6 +80,35 @@ final class KeyFenceSimulationTest {
         }
     }
 
+    @Test
+    void shouldEndTheSwitchSoonOnlyIfAllKnownWritersStateTheirCounts() {
+        assertThat(millisToFence(true)).isEqualTo(KeyFence.BRIEF_OPEN_MILLIS);
+        assertThat(millisToFence(false, true)).isEqualTo(KeyFence.MIN_OPEN_MILLIS);
+        assertThat(millisToFence()).isEqualTo(KeyFence.MIN_OPEN_MILLIS);
+    }
+
+    /** @param stated for each batch before the split */
+    private static long millisToFence(boolean... stated) {
+        var metadata = new LaggingMetadata(1, FeatureLevel.KEY_ORDER);
+        var replicas = List.of(List.of(BROKER));
+        metadata.elsewhere(new Command.CreateTopic(ID, "t", false, Map.of("min.insync.replicas", "1"), replicas));
+        var leader = new Leader(0, metadata.image());
+        for (boolean each : stated) {
+            assertThat(leader.fence.refusal(BATCH, new KeyClaim(1, each, false, null, KeyClaim.NO_CLIENT), 0))
+                    .isNull();
+        }
+        var version = Objects.requireNonNull(metadata.image().topic(ID)).version();
+        metadata.elsewhere(new Command.AlterTopic(ID, version, Map.of(), Set.of(), 1, replicas, GrowthTerms.FENCED));
+        leader.see(metadata.image());
+        leader.established = true;
+        long now = 0;
+        while (now < KeyFence.MAX_OPEN_MILLIS
+                && leader.fence.onTick(leader.positions(), false, leader.positions(), 0, now) == null) {
+            now += STEP_MILLIS;
+        }
+        return now;
+    }
+
     /** The number is the position in the order of all appends. */
     private record Entry(int key, int number) {}
 
@@ -126,6 +155,7 @@ final class KeyFenceSimulationTest {
         private final int[] counts = {1, 1, 1};
 
         private final Random random;
+        private final boolean allState;
         private int appends;
 
         Run(int seed, GrowthTerms terms) {
@@ -134,6 +164,7 @@ final class KeyFenceSimulationTest {
 
         Run(int seed, GrowthTerms terms, boolean indexed) {
             random = new Random(seed);
+            allState = seed % 3 == 2;
             String order = terms.equals(GrowthTerms.PLAIN) ? "none" : "preserve";
             var config = Map.of("key.order", order, "key.index", Boolean.toString(indexed), "min.insync.replicas", "1");
             metadata.elsewhere(new Command.CreateTopic(ID, "t", false, config, List.of(List.of(BROKER))));
@@ -188,7 +219,7 @@ final class KeyFenceSimulationTest {
             }
             int key = random.nextInt(KEYS);
             Leader leader = leaders.get(key % counts[producer]);
-            var claim = new KeyClaim(counts[producer], producer == 2, false, null);
+            var claim = new KeyClaim(counts[producer], producer == 2 || allState, false, null, KeyClaim.NO_CLIENT);
             Rejection refusal = leader.fence.refusal(BATCH, claim, now);
             if (refusal == null) {
                 leader.log.add(new Entry(key, appends++));

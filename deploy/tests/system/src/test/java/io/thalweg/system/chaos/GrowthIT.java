@@ -105,6 +105,10 @@ final class GrowthIT {
                                 && ordered.stream().allMatch(reader -> reader.handled() > 0));
                 measure("no growth", () -> {});
                 measure("growth to 2", () -> grow(client.admin(), 2));
+                await(
+                        "fence",
+                        () -> client.admin().listTopicSplits(ORDERED).join().stream()
+                                .anyMatch(split -> split.fenceOf(1) >= 0));
                 int leader = client.admin()
                         .describeTopic(ORDERED)
                         .join()
