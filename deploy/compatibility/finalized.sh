@@ -14,6 +14,13 @@ check_undo() {
   passed "a producer of the release continues in a topic whose deletion is undone"
 }
 
+check_split() {
+  start_application Split
+  quietly new topic alter split --partitions 4
+  finish_application Split
+  passed "a producer and a listener of the release keep the order of keys in a split"
+}
+
 # A broker that skips the commands after the finalization loses the new topic, and gets the other topic and the ACL back.
 finalize_and_change() { # LEVEL
   quietly new topic create deleted --partitions 1
@@ -21,6 +28,7 @@ finalize_and_change() { # LEVEL
   quietly new cluster features --finalise "$1"
   equal "feature level" "$1" "$(finalized_level)"
   check_undo
+  check_split
   quietly new topic create finalized --partitions 2
   seq 100 | quietly new produce finalized
   quietly new topic delete deleted --yes
