@@ -109,6 +109,7 @@ public final class GrowthNotices {
 
     private void onGrown(Topic topic, Set<Writer> affected) {
         affected.stream()
+                .filter(writer -> !writer.onlyConsumes())
                 .filter(writer -> writer.knowsAllTopics
                         || writer.isBehind(topic, topic.partitions().size() - 1))
                 .forEach(writer -> growths.onOutdated(topic, writer.claim.client()));
@@ -157,7 +158,7 @@ public final class GrowthNotices {
                 continue;
             }
             TopicId id = KafkaIds.topicId(told.topicId());
-            if (!all || writer.counts.containsKey(id)) {
+            if ((!all && !writer.onlyConsumes()) || writer.counts.containsKey(id)) {
                 writer.note(id, count);
             }
             Topic topic = parts.view().image().topic(id);

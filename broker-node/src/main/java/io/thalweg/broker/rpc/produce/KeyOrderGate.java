@@ -42,6 +42,7 @@ public final class KeyOrderGate {
 
     private static final long LONG_HOLD_MILLIS = 15_000;
     private static final long RETRY_MILLIS = 250;
+    private static final int UNDECIDED = -1;
 
     private final ImageView view;
     private final PartitionAccess partitions;
@@ -210,7 +211,11 @@ public final class KeyOrderGate {
             if (inferred == null && staleKeys.isDone()) {
                 inferred = infer(staleKeys.join());
             }
-            return inferred == null ? staleKeys : inferred.isDone() ? null : inferred;
+            if (inferred == null || !inferred.isDone()) {
+                return inferred == null ? staleKeys : inferred;
+            }
+            require(inferred.join() != UNDECIDED, "A broker has not told which partition count the client uses");
+            return null;
         }
 
         private boolean isOpen() {
@@ -268,9 +273,16 @@ public final class KeyOrderGate {
             if (count == present || !(recent || known.isRecognized())) {
                 return CompletableFuture.completedFuture(present);
             }
-            return known.mayBeCurrent(keys, claim.usualHash())
-                    ? growths.mayBeOutdated(topic, claim.client()).thenApply(outdated -> outdated ? count : present)
-                    : CompletableFuture.completedFuture(count);
+            if (!known.mayBeCurrent(keys, claim.usualHash())) {
+                return CompletableFuture.completedFuture(count);
+            }
+            return growths.judge(topic, claim.client()).thenApply(verdict -> switch (verdict) {
+                case CURRENT, NEVER_SEEN -> present;
+                case OUTDATED -> count;
+                // Before the fence, a parent accepts both counts.
+                case UNANSWERED ->
+                    topic.growth().unfencedSplitOf(request.partition().index()) == null ? UNDECIDED : count;
+            });
         }
     }
 

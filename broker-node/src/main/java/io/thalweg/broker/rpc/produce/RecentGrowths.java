@@ -12,7 +12,6 @@ import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.DescribePartitionsRequest;
-import io.thalweg.proto.v1.DescribePartitionsResponse;
 import io.thalweg.proto.v1.WriterMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +37,12 @@ public final class RecentGrowths {
     /** Thalweg's clients keep their metadata for at most 30 seconds. */
     static final long NATIVE_RELOAD_NANOS = TimeUnit.SECONDS.toNanos(35);
 
-    private static final long ANSWER_MILLIS = 2_000;
+    /** By then, all brokers know of the growth. */
+    private static final long SPREAD_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Below the quiet time that ends a switch, because stale batches wait for the answers. */
+    private static final long ANSWER_MILLIS = 700;
+
     private static final int MAX_CLIENTS = 10_000;
 
     private final ImageView view;
@@ -55,6 +59,26 @@ public final class RecentGrowths {
      */
     private record Growth(
             int count, List<Integer> formerCounts, long beganNanos, Set<Long> outdated, Map<Long, Long> toldNanos) {}
+
+    /** What the brokers know of a client. A later constant overrides an earlier one. */
+    enum Verdict {
+        NEVER_SEEN,
+        UNANSWERED,
+        OUTDATED,
+        CURRENT;
+
+        static Verdict of(WriterMetadata state) {
+            return switch (state) {
+                case WRITER_METADATA_CURRENT -> CURRENT;
+                case WRITER_METADATA_OUTDATED -> OUTDATED;
+                case WRITER_METADATA_UNSPECIFIED, UNRECOGNIZED -> NEVER_SEEN;
+            };
+        }
+
+        Verdict with(Verdict other) {
+            return compareTo(other) >= 0 ? this : other;
+        }
+    }
 
     public RecentGrowths(ImageView view, BrokerId self, LeaderAsker peers, LongSupplier nanos) {
         this.view = view;
@@ -139,15 +163,15 @@ public final class RecentGrowths {
                 : WriterMetadata.WRITER_METADATA_UNSPECIFIED;
     }
 
-    /** Whether a broker knows the client as outdated, or does not answer, and none knows it as current. */
-    CompletableFuture<Boolean> mayBeOutdated(Topic topic, long client) {
+    CompletableFuture<Verdict> judge(Topic topic, long client) {
         Growth growth = growthOf(topic);
-        if (client == KeyClaim.NO_CLIENT) {
-            return CompletableFuture.completedFuture(growth != null && isYounger(growth, NATIVE_RELOAD_NANOS));
+        if (growth == null || client == KeyClaim.NO_CLIENT) {
+            return CompletableFuture.completedFuture(
+                    growth != null && isYounger(growth, NATIVE_RELOAD_NANOS) ? Verdict.OUTDATED : Verdict.CURRENT);
         }
-        var known = CompletableFuture.completedFuture(metadataOf(topic, client));
-        if (known.join() == WriterMetadata.WRITER_METADATA_CURRENT) {
-            return CompletableFuture.completedFuture(false);
+        var known = CompletableFuture.completedFuture(Verdict.of(metadataOf(topic, client)));
+        if (known.join() == Verdict.CURRENT) {
+            return known;
         }
         var request = DescribePartitionsRequest.newBuilder()
                 .setTopicId(ByteString.copyFrom(topic.id().toBytes()))
@@ -157,28 +181,23 @@ public final class RecentGrowths {
         for (Broker broker : view.image().brokers()) {
             Endpoint peer = broker.listener(PeerSettings.LISTENER);
             if (peer != null && broker.active() && !broker.id().equals(self)) {
-                known = known.thenCombine(ask(peer, request), RecentGrowths::stronger);
+                known = known.thenCombine(ask(peer, request), Verdict::with);
             }
         }
-        return known.thenApply(state -> {
-            boolean outdated = state == WriterMetadata.WRITER_METADATA_OUTDATED;
-            if (!outdated && growth != null && growth.toldNanos().size() < MAX_CLIENTS) {
+        return known.thenApply(verdict -> {
+            boolean lasting =
+                    verdict == Verdict.CURRENT || (verdict == Verdict.NEVER_SEEN && !isYounger(growth, SPREAD_NANOS));
+            if (lasting && growth.toldNanos().size() < MAX_CLIENTS) {
                 growth.toldNanos().put(client, nanos.getAsLong() - FLUSH_NANOS);
             }
-            return outdated;
+            return verdict;
         });
     }
 
-    private CompletableFuture<WriterMetadata> ask(Endpoint peer, DescribePartitionsRequest request) {
+    private CompletableFuture<Verdict> ask(Endpoint peer, DescribePartitionsRequest request) {
         return peers.ask(peer, request)
-                .thenApply(DescribePartitionsResponse::getWriter)
+                .thenApply(response -> Verdict.of(response.getWriter()))
                 .orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-                .exceptionally(_ -> WriterMetadata.WRITER_METADATA_OUTDATED);
-    }
-
-    private static WriterMetadata stronger(WriterMetadata one, WriterMetadata other) {
-        return one == WriterMetadata.WRITER_METADATA_CURRENT || other == WriterMetadata.WRITER_METADATA_UNSPECIFIED
-                ? one
-                : other;
+                .exceptionally(_ -> Verdict.UNANSWERED);
     }
 }

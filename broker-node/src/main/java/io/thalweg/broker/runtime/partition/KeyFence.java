@@ -109,7 +109,11 @@ final class KeyFence {
     FenceProposal onTick(
             ReplicaPositions live, boolean holdsAppends, ReplicaPositions published, long recordsEnd, long nowMillis) {
         Switch current = pending;
-        if (current == null || !live.role().leads()) {
+        if (current == null) {
+            return null;
+        }
+        if (!live.role().leads()) {
+            current.knowsWriters = false;
             return null;
         }
         if (current.epoch != live.leaderEpoch().value()) {

@@ -118,7 +118,10 @@ final class KafkaProduceIT {
         soon(() -> assertThat(log.client.metadata(log.name).getTopics(0).getSplitsList())
                 .anyMatch(split -> split.getFences(0) >= 0));
 
-        assertThat(keyedBatches(hash -> hash % 2 == 0)).map(log::errorOf).containsOnly(Errors.NONE.code());
+        // A slow broker can cause a retriable error.
+        soon(() -> assertThat(keyedBatches(hash -> hash % 2 == 0))
+                .map(log::errorOf)
+                .containsOnly(Errors.NONE.code()));
     }
 
     @Test
@@ -135,9 +138,9 @@ final class KafkaProduceIT {
         List<ByteBuffer> current = keyedBatches(hash -> hash % 3 == 0);
 
         try (RawKafka reloading = cluster.raw(other)) {
-            assertThat(keyedBatches(hash -> hash % 3 != 0))
+            soon(() -> assertThat(keyedBatches(hash -> hash % 3 != 0))
                     .map(log::errorOf)
-                    .containsOnly(Errors.INVALID_RECORD.code());
+                    .containsOnly(Errors.INVALID_RECORD.code()));
 
             assertThat(log.partitionsTold(reloading)).isEqualTo(3);
             soon(() -> assertThat(current).map(log::errorOf).containsOnly(Errors.NONE.code()));
