@@ -49,7 +49,28 @@ final class KeyErasureCopyIT {
                         .isEqualTo(source.records("people", 0).headMap(mark, true));
             }
             assertThat(standby.records("people", 0)).isEqualTo(source.records("people", 0));
+
+            checkBackupFromBeforeTheIndex(source, folder.resolve("earlier"));
         }
+    }
+
+    /** The backup has the key in another partition, and nothing in its own. */
+    private static void checkBackupFromBeforeTheIndex(CopiedCluster source, Path store) {
+        source.run("topic create late --partitions 2").ended(0);
+        CommandRun.withInput("ann=secret\n", source.command("produce late --key-separator = --partition 1"))
+                .ended(0);
+        source.run("backup create", store).ended(0);
+        source.run("topic trim late --before latest --now --yes").ended(0);
+        source.run("topic alter late --config key.index=true").ended(0);
+
+        JsonNode mark = Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptionsInstanceOf(AssertionError.class)
+                .until(() -> source.run("erase late ann --yes").ended(0).json(), _ -> true);
+
+        assertThat(mark.get("partition").asInt()).isZero();
+        CommandRun status = source.run("erasure late 0 " + mark.get("offset").asLong() + " --store", store);
+        assertThat(report(status).get("backups")).hasSize(1);
     }
 
     private static void awaitRemoval(CopiedCluster cluster, long mark) {

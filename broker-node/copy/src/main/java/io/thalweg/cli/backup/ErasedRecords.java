@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offset that of the erasure's tombstone
  * @param removed when the last replica lost the records; null if one still has them
- * @param fences for each partition from which the key has moved, the offset below which it had the records
+ * @param fences for each other partition that may have had the key, the offset below which it had the records
  */
 public record ErasedRecords(
         TopicPartition partition,

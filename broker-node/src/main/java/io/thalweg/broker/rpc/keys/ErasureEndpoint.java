@@ -127,8 +127,10 @@ public final class ErasureEndpoint extends ErasureServiceGrpc.ErasureServiceImpl
                                 ask(image, other, offset),
                                 (known, more) -> ErasureStages.both(known, stages(image, other, more))));
             }
-            return all.thenApply(stages ->
-                    stages.setTopicId(ByteString.copyFrom(topic.id().toBytes())).build());
+            return all.thenApply(
+                    stages -> stages.setTopicId(ByteString.copyFrom(topic.id().toBytes()))
+                            .putAllMarks(marks)
+                            .build());
         });
     }
 

@@ -125,7 +125,8 @@ record FakeKeys(FakeTopics topics, @Nullable FakeTransaction transaction) implem
     @Override
     public ErasureStatus describeErasure(TopicPartition partition, long offset) {
         var broker = new ErasureStatus.Broker(1, true, ErasureStatus.Stage.ERASED);
-        return new ErasureStatus(new UUID(0, 0), List.of(broker), Optional.of(Instant.EPOCH));
+        return new ErasureStatus(
+                new UUID(0, 0), List.of(broker), Optional.of(Instant.EPOCH), Map.of(partition.partition(), offset));
     }
 
     private void requireVersion(FakeLog log, byte[] key, Expected expected) {

@@ -2,6 +2,7 @@ package io.thalweg.client.api.keys;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -11,8 +12,9 @@ import java.util.UUID;
  * @param topicId the id of the topic
  * @param brokers all brokers of the cluster, ordered by id
  * @param removed a time by which the logs of all replicas had lost the records; empty until they have
+ * @param marks for each partition that may have had the records, the offset below which it had them
  */
-public record ErasureStatus(UUID topicId, List<Broker> brokers, Optional<Instant> removed) {
+public record ErasureStatus(UUID topicId, List<Broker> brokers, Optional<Instant> removed, Map<Integer, Long> marks) {
     /** Where a broker may still have the records. */
     public enum Stage {
         /** The broker did not respond. */
@@ -36,6 +38,7 @@ public record ErasureStatus(UUID topicId, List<Broker> brokers, Optional<Instant
 
     public ErasureStatus {
         brokers = List.copyOf(brokers);
+        marks = Map.copyOf(marks);
     }
 
     /** Returns whether no broker has the records. Mirrors and backups are not included. */

@@ -50,7 +50,8 @@ record GrpcErasureCalls(ErasureServiceGrpc.ErasureServiceStub stub) {
                                 .toList(),
                         found.hasRemovedMillis()
                                 ? Optional.of(Instant.ofEpochMilli(found.getRemovedMillis()))
-                                : Optional.empty()));
+                                : Optional.empty(),
+                        found.getMarksMap()));
     }
 
     private static ErasureStatus.Broker toBroker(DescribeErasureResponse.Broker broker) {

@@ -74,7 +74,7 @@ public final class ErasureCommand implements Callable<Integer> {
         Map<Integer, Long> fences;
         try (ThalwegClient client = cluster.connect("erasure")) {
             status = client.keys(topic, Serdes.bytes(), Serdes.bytes()).describeErasure(partition, offset);
-            fences = stores.isEmpty() ? Map.of() : fencesOfAncestors(client);
+            fences = stores.isEmpty() ? Map.of() : formerEnds(client, status);
         }
         var report = new Report(status.isComplete(), status.brokers(), backups(status, fences));
         output.print(terminal, () -> json(report), () -> text(report));
@@ -88,8 +88,9 @@ public final class ErasureCommand implements Callable<Integer> {
         return 0;
     }
 
-    private Map<Integer, Long> fencesOfAncestors(ThalwegClient client) {
-        Map<Integer, Long> fences = new HashMap<>();
+    /** The splits outlast the marks, which retention can delete. */
+    private Map<Integer, Long> formerEnds(ThalwegClient client, ErasureStatus status) {
+        Map<Integer, Long> fences = new HashMap<>(status.marks());
         int child = partition;
         for (TopicSplit split :
                 cluster.await(client.admin().listTopicSplits(topic)).reversed()) {
