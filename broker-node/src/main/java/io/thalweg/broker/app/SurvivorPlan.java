@@ -163,11 +163,7 @@ public final class SurvivorPlan {
                 lines,
                 "Logs that are newer than the metadata, and are kept under these names",
                 names(each -> logs.containsKey(each.uid()) && base.partition(each.uid()) == null));
-        list(
-                lines,
-                "Topics that have grown since the metadata. If one had another count, or grew twice, let its consumers"
-                        + " catch up before you start its producers, or copy it with `thalweg topic copy`",
-                image.topics().stream().flatMap(this::growthOf).toList());
+        describeGrowths(lines);
         list(
                 lines,
                 "Uids of logs whose topic was deleted",
@@ -181,6 +177,14 @@ public final class SurvivorPlan {
                 tier == null ? List.of() : tier.keepMarks(image));
         describeFeatureLevel(lines);
         return lines;
+    }
+
+    private void describeGrowths(List<String> lines) {
+        list(
+                lines,
+                "Topics that have grown since the metadata. If one had another count, or grew twice, let its consumers"
+                        + " catch up before you start its producers, or copy it with `thalweg topic copy`",
+                image.topics().stream().flatMap(this::growthOf).toList());
     }
 
     private Stream<String> growthOf(Topic topic) {

@@ -15,8 +15,9 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * Rebuilds the splits and fences that are newer than the image of a quorum recovery. A fence that is too high, or a
- * split in several steps, only delays readers. So a growth from 1 to 4 becomes two splits, as it may have been. Pure.
+ * Rebuilds the splits and fences that are newer than the image of a quorum recovery. A fence that is too high
+ * only delays readers. A growth from 1 to 4 becomes two splits, as it may have been. The order of different factors is
+ * a guess, about which the recovery's plan warns. Pure.
  *
  * @param beginnings see {@link QuorumRecovery.Survivor}
  */

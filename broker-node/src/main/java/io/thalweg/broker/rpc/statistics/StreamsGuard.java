@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects a split of a topic that a running Kafka Streams application reads. Its members cannot be kept from a
- * partition, and its state stays with the former partition of each key. A silent coordinator does not object.
+ * partition, and its state stays with the former partition of each key.
  */
 public record StreamsGuard(ClusterImage image, Function<Broker, BrokerReports> reports) implements TopicRules.Guard {
     private static final int ATTEMPTS = 4;
