@@ -63,6 +63,10 @@ final class GroupHoldIT {
                 for (int key = 0; key < KEYS; key++) {
                     assertThat(handled).containsSubsequence("k" + key + "old", "k" + key + "new");
                 }
+                assertThat(cluster.run("consume orders --group late --from earliest --until-end")
+                                .ended(0)
+                                .lines())
+                        .hasSize(2 * KEYS);
             } finally {
                 resume.countDown();
             }

@@ -121,7 +121,7 @@ final class ConsumeCommand implements Callable<Integer> {
             if (lookedUp && untilEnd) {
                 return 0;
             }
-            UntilEnd end = untilEnd ? new UntilEnd(ends, progress, cluster.deliveryTimeout(), System.nanoTime()) : null;
+            UntilEnd end = untilEnd ? untilEnd(client, ends, progress) : null;
             var watch = new ClusterWatch(
                     () -> client.admin()
                             .describeTopic(topic)
@@ -150,6 +150,12 @@ final class ConsumeCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private UntilEnd untilEnd(ThalwegClient client, Map<TopicPartition, Long> ends, GroupProgress progress) {
+        boolean split = group != null
+                && !cluster.await(client.admin().listTopicSplits(topic)).isEmpty();
+        return new UntilEnd(ends, progress, split, cluster.deliveryTimeout(), System.nanoTime());
     }
 
     private Consumer<byte[], byte[]> consumer(ThalwegClient client) {

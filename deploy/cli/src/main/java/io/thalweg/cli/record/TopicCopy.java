@@ -166,7 +166,8 @@ public final class TopicCopy implements Callable<Integer> {
                 List<TopicPartition> partition = List.of(end.getKey());
                 consumer.assign(partition);
                 var progress = new GroupProgress(partition, Position.earliest(), _ -> Map.of());
-                var until = new UntilEnd(Map.ofEntries(end), progress, cluster.deliveryTimeout(), System.nanoTime());
+                var until =
+                        new UntilEnd(Map.ofEntries(end), progress, false, cluster.deliveryTimeout(), System.nanoTime());
                 while (!until.reached(consumer, System.nanoTime())) {
                     for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
                         if (record.offset() < end.getValue()) {

@@ -11,12 +11,14 @@ import java.util.Set;
 
 /**
  * Whether a consumer has reached what was the end when it started. A member of a group looks at the partitions it owns;
- * without any, at how far the group has come. Not thread-safe.
+ * without any, at how far the group has come. After a split it does both in turn, because the group holds the added
+ * partitions back. Not thread-safe.
  */
 final class UntilEnd {
     private final Map<TopicPartition, Long> ends;
     private final Map<TopicPartition, Long> open;
     private final GroupProgress group;
+    private final boolean split;
     private final Duration limit;
     private final Silence silence;
     private Map<TopicPartition, Long> places = Map.of();
@@ -24,9 +26,11 @@ final class UntilEnd {
     /**
      * @param ends the offset at which to stop in every partition
      * @param group asked while the consumer owns no partition
+     * @param split whether the consumer is a member of a group, and the topic has been split
      * @param limit how long nothing may move before the end
      */
-    UntilEnd(Map<TopicPartition, Long> ends, GroupProgress group, Duration limit, long nowNanos) {
+    UntilEnd(Map<TopicPartition, Long> ends, GroupProgress group, boolean split, Duration limit, long nowNanos) {
+        this.split = split;
         this.group = group;
         this.ends = ends;
         this.open = new HashMap<>(ends);
@@ -37,7 +41,8 @@ final class UntilEnd {
     /** @throws ThalwegException if nothing has moved for too long */
     boolean reached(Consumer<byte[], byte[]> consumer, long nowNanos) {
         Set<TopicPartition> owned = consumer.assignment();
-        Map<TopicPartition, Long> seen = owned.isEmpty() ? group.positions(consumer) : positions(consumer, owned);
+        boolean idle = owned.isEmpty() || (split && open.keySet().stream().noneMatch(owned::contains));
+        Map<TopicPartition, Long> seen = idle ? group.positions(consumer) : positions(consumer, owned);
         if (!seen.equals(places)) {
             places = seen;
             silence.end(nowNanos);
@@ -51,7 +56,7 @@ final class UntilEnd {
         });
         boolean reached = owned.isEmpty()
                 ? ends.entrySet().stream().allMatch(end -> seen.getOrDefault(end.getKey(), 0L) >= end.getValue())
-                : open.keySet().stream().noneMatch(owned::contains);
+                : open.keySet().stream().noneMatch(partition -> split || owned.contains(partition));
         if (!reached && silence.isTooLong()) {
             Map<TopicPartition, String> tierErrors = consumer.tierErrors();
             if (!tierErrors.isEmpty()) {

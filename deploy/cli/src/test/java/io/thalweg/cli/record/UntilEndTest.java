@@ -22,6 +22,7 @@ final class UntilEndTest {
     private final UntilEnd end = new UntilEnd(
             Map.of(PARTITION, 10L),
             new GroupProgress(List.of(PARTITION), Position.earliest(), asked -> Map.of()),
+            false,
             Duration.ofSeconds(5),
             0);
 
@@ -35,6 +36,7 @@ final class UntilEndTest {
                     case "tierErrors" -> Map.of();
                     case "assignment" -> Set.of(PARTITION);
                     case "position" -> position;
+                    case "committed" -> Map.of();
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
     }
@@ -48,6 +50,17 @@ final class UntilEndTest {
         assertThat(reachedAt(1)).isFalse();
         position = 10;
         assertThat(reachedAt(2)).isTrue();
+    }
+
+    @Test
+    void shouldWaitForAPartitionThatTheGroupHoldsBack() {
+        var child = new TopicPartition("t", 1);
+        var progress = new GroupProgress(List.of(PARTITION, child), Position.earliest(), _ -> Map.of());
+        var afterSplit = new UntilEnd(Map.of(PARTITION, 10L, child, 3L), progress, true, Duration.ofSeconds(5), 0);
+        position = 10;
+
+        assertThat(afterSplit.reached(consumer, SECOND)).isFalse();
+        assertThat(afterSplit.reached(consumer, 2 * SECOND)).isFalse();
     }
 
     @Test
