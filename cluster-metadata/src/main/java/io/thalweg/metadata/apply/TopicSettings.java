@@ -157,8 +157,9 @@ public final class TopicSettings {
     static @Nullable CommandReply growthRefusal(Topic topic, TopicConfig next) {
         String key = TopicConfig.KEY_INDEX;
         String message = "topic '" + topic.name() + "' cannot get more partitions with " + key + "=true, because"
-                + " lookups would miss the earlier records of moved keys; choose a multiple of "
-                + topic.partitions().size() + " at feature level " + FeatureLevel.KEY_ORDER
+                + " lookups would miss the earlier records of moved keys; "
+                + (topic.config().keyIndex() ? "" : "add the index in an earlier change and ")
+                + "choose a multiple of " + topic.partitions().size() + " at feature level " + FeatureLevel.KEY_ORDER
                 + ", or copy the records to a new topic with `thalweg topic copy`";
         return next.keyIndex() ? refusal(new InvalidSetting(key, key, message)) : null;
     }

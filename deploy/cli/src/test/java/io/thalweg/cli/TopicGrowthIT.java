@@ -90,7 +90,9 @@ final class TopicGrowthIT {
         ok("topic alter customers --partitions 2");
         writeKeys("customers", "personal");
 
-        cluster.run("topic alter customers --partitions 4").ended(4, "is compacted", "tombstone");
+        cluster.run("topic alter customers --partitions 4").ended(4, "is compacted", "tombstone", "key.order=none.");
+        cluster.run("topic alter customers --partitions 4 --config key.index=true")
+                .ended(4, "in an earlier change");
     }
 
     @Test

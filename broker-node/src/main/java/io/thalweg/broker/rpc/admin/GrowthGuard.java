@@ -164,23 +164,21 @@ public record GrowthGuard(ImageView view, LeaderAsker leaders, Executor pause, S
     private @Nullable String objection(Topic before, Topic after, Map<Integer, KeySample> samples) {
         if (after.config().cleanupPolicy().compacts()
                 && samples.values().stream().anyMatch(sample -> sample != KeySample.KEY_SAMPLE_NO_RECORDS)) {
-            return "it is compacted and has records. The old value of a moved key would stay in its old partition,"
-                    + " where no newer record or tombstone removes it.";
+            return "it is compacted and has records. No tombstone would reach the old value of a moved key.";
         }
         if (samples.containsValue(KeySample.KEY_SAMPLE_KEYS)) {
-            return "it has records with keys. A key would move to another partition, and consumers could get its new"
-                    + " records before the old ones.";
+            return "it has records with keys. Consumers could get a moved key's new records before the old ones.";
         }
         if (samples.containsValue(KeySample.KEY_SAMPLE_NO_KEYS_IN_PART)) {
             return "it is too large to check for keys. The first " + (KeySampler.MAX_BYTES >> 20) + " MiB of a leader"
-                    + " have none, but later records may. If no record has a key, there is no order to give up.";
+                    + " have none.";
         }
         ClusterImage image = view.image();
         if (before.partitions().stream()
                 .map(image::partition)
                 .anyMatch(partition -> partition != null && partition.hiddenTo() > partition.trimmedTo())) {
-            return "an undo can bring back deleted records, which may have keys. Retry when the deletion is final;"
-                    + " `thalweg undo list` shows it, and `thalweg undo purge` ends it.";
+            return "an undo can bring back deleted records, which may have keys. Retry when `thalweg undo list`"
+                    + " shows no such deletion.";
         }
         List<Integer> unknown = unsampled(before, samples);
         return unknown.isEmpty()
@@ -196,19 +194,19 @@ public record GrowthGuard(ImageView view, LeaderAsker leaders, Executor pause, S
                             before.partitions().size(), after.partitions().size());
         }
         return hasSetting() && !after.config().keyIndex()
-                ? " With " + TopicConfig.KEY_INDEX + "=true, it can grow to a multiple of its partitions."
+                ? " Set " + TopicConfig.KEY_INDEX + "=true first, and it can grow to a multiple."
                 : "";
     }
 
     private RejectedException rejection(Topic before, Topic after, String objection) {
         String waiver = hasSetting()
-                ? "set " + TopicConfig.KEY_ORDER + "=none on the topic"
-                : "use `thalweg topic alter --force`; from feature level " + FeatureLevel.KEY_ORDER + ", set "
-                        + TopicConfig.KEY_ORDER + "=none instead";
+                ? TopicConfig.KEY_ORDER + "=none"
+                : "`thalweg topic alter --force` (from feature level " + FeatureLevel.KEY_ORDER + ": "
+                        + TopicConfig.KEY_ORDER + "=none)";
+        // A status keeps only the first 400 characters.
         String message = "Topic " + after.name() + " cannot get more partitions, because " + objection
                 + safeCounts(before, after)
-                + " To copy its records by key, use `thalweg topic copy TOPIC NEW_TOPIC --partitions "
-                + after.partitions().size() + "`. To give up the order of each key, " + waiver + ".";
+                + " You can copy it by key with `thalweg topic copy`, or waive the order with " + waiver + ".";
         return new RejectedException(
                 new Failure(ErrorReason.ERROR_REASON_INVALID_CONFIG, message, Map.of("key", TopicConfig.KEY_ORDER)));
     }
