@@ -70,7 +70,7 @@ public final class InterfacePage {
         return """
                 `deploy/benchmark/run.sh interfaces` measures each interface beside its peers, with the method of the
                 [benchmarks](#benchmarks). Each row names its scenario, and the [data file](%s/%s) has every try.
-                *Program* figures cover one process, including its start. Other CPU times include the brokers.""".formatted(data.getFileName(), DATA_FILE);
+                Figures of *programs* cover one process, including its start. Other CPU times include the brokers.""".formatted(data.getFileName(), DATA_FILE);
     }
 
     private String peers() {
