@@ -126,10 +126,10 @@ final class KafkaProduceIT {
 
     @Test
     void shouldRejectFirstKeysByAFormerCountUntilAnyBrokerHasToldTheNewOne() throws Exception {
-        Log log = new Log("keyless", Map.of());
+        Log log = new Log("first-keys", Map.of());
         int other = log.leader % 3 + 1;
         try (RawKafka idle = cluster.raw(other)) {
-            assertThat(log.partitionsTold(idle)).isOne();
+            soon(() -> assertThat(log.partitionsTold(idle)).isOne());
             log.grow(3);
             assertThat(idle.awaitEnd()).isEmpty();
         }
