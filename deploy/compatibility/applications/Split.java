@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -24,6 +25,7 @@ final class Split {
         var text = Serdes.string();
         var stalled = new CountDownLatch(1);
         var moved = new CountDownLatch(10 * KEYS);
+        var firstDeliveries = new Semaphore(0);
         Set<Integer> handled = ConcurrentHashMap.newKeySet();
         Set<Integer> late = ConcurrentHashMap.newKeySet();
         Map<Integer, Integer> highest = new ConcurrentHashMap<>();
@@ -39,7 +41,9 @@ final class Split {
                 if (!handled.contains(number) && highest.merge(number % KEYS, number, Math::max) > number) {
                     late.add(number);
                 }
-                handled.add(number);
+                if (handled.add(number)) {
+                    firstDeliveries.release();
+                }
             });
             var signal = new FutureTask<>(() -> {
                 stalled.await();
@@ -60,9 +64,7 @@ final class Split {
             }
             Cluster.expect("records missing in the children", 0L, moved.getCount());
             sent.forEach(CompletableFuture::join);
-            while (handled.size() < sent.size() && System.nanoTime() < deadline) {
-                Thread.sleep(SEND_INTERVAL_MILLIS);
-            }
+            firstDeliveries.tryAcquire(sent.size(), deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             Cluster.expect("number of handled records", sent.size(), handled.size());
             Cluster.expect("reordered records", Set.of(), late);
             signal.get();
