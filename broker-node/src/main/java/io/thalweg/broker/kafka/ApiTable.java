@@ -17,6 +17,19 @@ import thalweg.shaded.kafka.common.protocol.ApiMessage;
  */
 public final class ApiTable {
 
+    private static final Map<ApiKeys, String> METHOD_NAMES = new EnumMap<>(ApiKeys.class);
+
+    static {
+        for (ApiKeys api : ApiKeys.values()) {
+            METHOD_NAMES.put(api, "Kafka" + api.name);
+        }
+    }
+
+    /** What metrics and the audit log call an API. */
+    public static String methodName(ApiKeys api) {
+        return Objects.requireNonNull(METHOD_NAMES.get(api));
+    }
+
     /** Answers the requests of one API. */
     @FunctionalInterface
     public interface Handler<Q> {

@@ -130,7 +130,7 @@ public final class KafkaAdmission {
         exchange = parts.logins()
                 .begin(
                         mechanism,
-                        origin(KafkaConnection.methodName(ApiKeys.SASL_AUTHENTICATE)),
+                        origin(ApiTable.methodName(ApiKeys.SASL_AUTHENTICATE)),
                         listener().requiresSasl());
         usesSasl = true;
         bareTokens = bare;
@@ -218,7 +218,7 @@ public final class KafkaAdmission {
         if (APIS_BEFORE_LOGIN.contains(api.id)) {
             return null;
         }
-        String method = KafkaConnection.methodName(api);
+        String method = ApiTable.methodName(api);
         if (session == null) {
             if (usesSasl) {
                 throw new RejectedException(

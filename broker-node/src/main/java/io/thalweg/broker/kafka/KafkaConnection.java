@@ -8,7 +8,6 @@ import io.thalweg.proto.v1.ErrorReason;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,13 +52,6 @@ public final class KafkaConnection {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
     private static final Set<ApiKeys> WAITING_APIS =
             Set.of(ApiKeys.FETCH, ApiKeys.SHARE_FETCH, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP);
-    private static final Map<ApiKeys, String> METHOD_NAMES = new EnumMap<>(ApiKeys.class);
-
-    static {
-        for (ApiKeys api : ApiKeys.values()) {
-            METHOD_NAMES.put(api, "Kafka" + api.name);
-        }
-    }
 
     private final KafkaService service;
     private final KafkaTransport transport;
@@ -74,12 +66,16 @@ public final class KafkaConnection {
     private int unsentAnswers;
     private boolean draining;
 
+    /** The latest Produce request got a response. With {@code acks=0}, only a reset makes a client reconnect. */
+    private boolean acknowledges;
+
     /** The open request is a message of SASL without a header, and so is its answer. */
     private boolean bare;
 
     private @Nullable Receiving receiving;
     private volatile @Nullable Caller consumer;
     private volatile boolean namesSoftware;
+    private volatile boolean closing;
     private volatile boolean closed;
 
     /** A streamed request that has not ended. */
@@ -101,11 +97,6 @@ public final class KafkaConnection {
         this.admission = new KafkaAdmission(admissions, this, transport);
         this.remoteAddress = transport.remoteAddress();
         this.number = number;
-    }
-
-    /** What metrics and the audit log call an API. */
-    public static String methodName(ApiKeys api) {
-        return Objects.requireNonNull(METHOD_NAMES.get(api));
     }
 
     /** A later connection has a higher number, by which coordinators recognize late requests. From any thread. */
@@ -203,21 +194,26 @@ public final class KafkaConnection {
         endIfDrained();
     }
 
-    /** Reads no further request, and ends after the responses to the open ones; from any thread. */
+    /** Starts no further request, and ends once those that have started are answered; from any thread. */
     public void closeWhenAnswered() {
-        pauses.incrementAndGet();
-        transport.execute(this::drain);
+        closing = true;
+        transport.execute(this::endIfDrained);
     }
 
     private void endIfDrained() {
         Open first = open.peek();
-        if (draining && (first == null || WAITING_APIS.contains(first.api()))) {
+        boolean due = draining || (closing && receiving == null && unsentAnswers == 0);
+        if (due && (first == null || WAITING_APIS.contains(first.api()))) {
             end();
         }
     }
 
     private void end() {
-        transport.close();
+        if (acknowledges && !closed) {
+            transport.closeAfterClient();
+        } else if (!closed) {
+            transport.close();
+        }
         onClosed();
     }
 
@@ -287,6 +283,7 @@ public final class KafkaConnection {
                     current.startNanos(),
                     current.call(),
                     answer));
+            endIfDrained();
         }
         return !closed && pauses.get() == 0;
     }
@@ -303,7 +300,7 @@ public final class KafkaConnection {
 
     /** Whether a request of that API may start now. If not, the transport is told to resume when that may change. */
     public boolean takes(short apiKey) {
-        if (closed || unsentAnswers > 0 || pauses.get() > 0 || !admission.isCurrent()) {
+        if (closed || closing || unsentAnswers > 0 || pauses.get() > 0 || !admission.isCurrent()) {
             return false;
         }
         Open last = open.peekLast();
@@ -453,6 +450,9 @@ public final class KafkaConnection {
     private void send(Open request) {
         KafkaCall call = request.call();
         ApiMessage answer = request.answer().join();
+        if (request.api() == ApiKeys.PRODUCE) {
+            acknowledges = call.isAnswered();
+        }
         if (call.isAnswered()) {
             ResponseFrame frame = bare
                     ? ResponseWriter.bareToken((SaslAuthenticateResponseData) answer)
@@ -461,7 +461,9 @@ public final class KafkaConnection {
             transport.send(frame, () -> {
                 unsentAnswers--;
                 call.end();
-                if (!call.isLast()) {
+                if (closing) {
+                    transport.execute(this::endIfDrained);
+                } else if (!call.isLast()) {
                     transport.resumeReading();
                 }
             });

@@ -64,7 +64,7 @@ public final class KafkaService {
             apis.oldRequests()
                     .onOldRequest(api.name, call.sentVersion(), call.caller().client());
         }
-        listener.onCall(KafkaConnection.methodName(api), nowNanos() - startNanos);
+        listener.onCall(ApiTable.methodName(api), nowNanos() - startNanos);
     }
 
     /** Such a client comes again at once, so only one in ten seconds is a warning. */

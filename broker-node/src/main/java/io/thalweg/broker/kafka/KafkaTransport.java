@@ -36,4 +36,10 @@ public interface KafkaTransport {
 
     /** Closes the socket behind what was sent. */
     void close();
+
+    /**
+     * Ends the output, and drops the input until the client closes. A closed socket would answer a further request with
+     * a reset, on which a producer discards the responses that it has yet to read, and repeats their requests.
+     */
+    void closeAfterClient();
 }

@@ -1,6 +1,6 @@
 package io.thalweg.broker.kafka.admin;
 
-import io.thalweg.broker.kafka.KafkaConnection;
+import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.admin.config.ConfigKey;
 import io.thalweg.broker.kafka.admin.config.ShownConfig;
 import io.thalweg.broker.security.audit.Actor;
@@ -89,7 +89,7 @@ public final class LoggerConfigs {
         reset.forEach(name -> target.set(ALIASES.getOrDefault(name, name), null));
         set.forEach(
                 (name, level) -> target.set(ALIASES.getOrDefault(name, name), level.equals("FATAL") ? "ERROR" : level));
-        String action = KafkaConnection.methodName(ApiKeys.INCREMENTAL_ALTER_CONFIGS);
+        String action = ApiTable.methodName(ApiKeys.INCREMENTAL_ALTER_CONFIGS);
         audit.record(AuditEvent.done(actor, action, "broker:" + broker, "loggers=" + set + " reset=" + reset, 0));
     }
 

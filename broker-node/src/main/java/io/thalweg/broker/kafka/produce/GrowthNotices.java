@@ -38,7 +38,7 @@ public final class GrowthNotices {
     /** A client waits longer before each reconnection. */
     private static final long CLOSE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A close can lose or duplicate the batches that are under way. */
+    /** A close delays the batches that are under way, and loses those with {@code acks=0}. */
     private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int MAX_ENTRIES = 10_000;

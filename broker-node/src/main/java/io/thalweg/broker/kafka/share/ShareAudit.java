@@ -1,8 +1,8 @@
 package io.thalweg.broker.kafka.share;
 
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
-import io.thalweg.broker.kafka.KafkaConnection;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.security.audit.AuditEvent;
 import io.thalweg.broker.security.audit.AuditLog;
@@ -25,7 +25,7 @@ public final class ShareAudit {
     public <T> CompletableFuture<T> record(
             CompletableFuture<T> change, KafkaCall call, ApiKeys api, GroupId group, String detail) {
         Caller caller = call.caller();
-        String action = KafkaConnection.methodName(api);
+        String action = ApiTable.methodName(api);
         String resource = "group:" + group;
         return change.whenComplete((result, problem) -> {
             if (problem == null) {

@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.thalweg.broker.kafka.KafkaConnection;
@@ -21,6 +22,7 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
@@ -47,6 +49,9 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
 
     /** The heap of a smaller parsed request is not counted. */
     private static final int FREE_REQUEST_BYTES = 16 << 10;
+
+    /** The default of {@code request.timeout.ms} in Kafka's clients, after which they expect no response. */
+    private static final long LINGER_SECONDS = 30;
 
     private static final long ROOM_LOOK_MILLIS = 20;
     /** Smaller pieces of an answer are copied together. */
@@ -433,6 +438,21 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     public void close() {
         release();
         channel.flush().close();
+    }
+
+    @Override
+    public void closeAfterClient() {
+        if (unsentBytes > 0) {
+            close();
+            return;
+        }
+        release();
+        var socket = (DuplexChannel) channel;
+        channel.config().setAutoRead(true);
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        (tls == null ? channel.newSucceededFuture() : tls.closeOutbound()).addListener(_ -> socket.shutdownOutput());
+        Future<?> limit = channel.eventLoop().schedule(() -> channel.close(), LINGER_SECONDS, TimeUnit.SECONDS);
+        channel.closeFuture().addListener(_ -> limit.cancel(false));
     }
 
     private void release() {

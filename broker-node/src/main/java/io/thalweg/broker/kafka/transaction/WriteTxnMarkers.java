@@ -2,7 +2,6 @@ package io.thalweg.broker.kafka.transaction;
 
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
-import io.thalweg.broker.kafka.KafkaConnection;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.runtime.access.Outcome;
@@ -122,7 +121,7 @@ final class WriteTxnMarkers implements ApiTable.Handler<WriteTxnMarkersRequestDa
     }
 
     private void record(Actor actor, WritableTxnMarker marker, String topic, int index, Errors error) {
-        String action = KafkaConnection.methodName(ApiKeys.WRITE_TXN_MARKERS);
+        String action = ApiTable.methodName(ApiKeys.WRITE_TXN_MARKERS);
         String detail = "partition=" + index + " producer=" + marker.producerId() + " epoch=" + marker.producerEpoch();
         audit.record(
                 error == Errors.NONE

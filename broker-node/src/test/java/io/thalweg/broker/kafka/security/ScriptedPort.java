@@ -229,6 +229,11 @@ final class ScriptedPort implements KafkaTransport, AuthenticationListener, Requ
     }
 
     @Override
+    public void closeAfterClient() {
+        close();
+    }
+
+    @Override
     public void onVerdict(CredentialKind kind, Verdict.Outcome outcome) {}
 
     @Override
