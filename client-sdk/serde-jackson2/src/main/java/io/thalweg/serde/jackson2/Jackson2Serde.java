@@ -95,13 +95,18 @@ public final class Jackson2Serde<T> implements Serde<T> {
 
     /**
      * Returns a serde that also reads the properties that its mapper writes but cannot set, or rejects their class, and
-     * that rounds no decimal to an integer or an untyped {@code double}. It reads with a copy of the mapper. A
-     * serde with the default mapper does this already.
+     * that rounds no decimal to an integer or an untyped {@code double}. It also rejects an object that would be
+     * written without any of its fields. It uses copies of the mapper. A serde with the default mapper does this
+     * already.
      *
      * @throws IllegalStateException if the mapper's class does not support {@link ObjectMapper#copy}
      */
     public Jackson2Serde<T> restoreFields() {
-        return new Jackson2Serde<>(mapper, restoring(mapper), type, generic);
+        if (mapper.equals(DEFAULT)) {
+            return this;
+        }
+        ObjectMapper writer = mapper.copy().registerModule(EmptyObjectCheck.module());
+        return new Jackson2Serde<>(writer, restoring(mapper), type, generic);
     }
 
     /**

@@ -107,11 +107,17 @@ public final class JsonSerde<T> implements Serde<T> {
 
     /**
      * Returns a serde that also reads the properties that its mapper writes but cannot set, or rejects their class, and
-     * that rounds no decimal to an integer or an untyped {@code double}. It reads with a copy of the mapper. A
-     * serde with the default mapper does this already.
+     * that rounds no decimal to an integer or an untyped {@code double}. It also rejects an object that would be
+     * written without any of its fields. It uses copies of the mapper. A serde with the default mapper does this
+     * already.
      */
     public JsonSerde<T> restoreFields() {
-        return new JsonSerde<>(mapper, restoring(plainReader(), mapper), type, generic);
+        if (mapper.equals(DEFAULT)) {
+            return this;
+        }
+        ObjectMapper writer =
+                mapper.rebuild().addModule(EmptyObjectCheck.module()).build();
+        return new JsonSerde<>(writer, restoring(mapper, mapper), type, generic);
     }
 
     /**

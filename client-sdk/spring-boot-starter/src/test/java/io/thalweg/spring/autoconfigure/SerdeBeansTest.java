@@ -1,6 +1,7 @@
 package io.thalweg.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.thalweg.client.api.serde.Serde;
@@ -19,6 +20,11 @@ final class SerdeBeansTest {
         }
     }
 
+    static final class Hidden {
+        @SuppressWarnings("UnusedVariable") // The serde finds it by reflection.
+        private long cents = 1999;
+    }
+
     private static Object roundTrip(Object mapper, Object value) {
         var beans = new DefaultListableBeanFactory();
         beans.registerSingleton("mapper", mapper);
@@ -33,6 +39,14 @@ final class SerdeBeansTest {
 
         for (Object mapper : List.of(new ObjectMapper(), new JsonMapper())) {
             assertThat(roundTrip(mapper, payment)).usingRecursiveComparison().isEqualTo(payment);
+        }
+    }
+
+    @Test
+    void shouldRejectAnObjectThatWouldLoseAllItsFields() {
+        for (Object mapper : List.of(new ObjectMapper(), new JsonMapper())) {
+            assertThatThrownBy(() -> roundTrip(mapper, new Hidden()))
+                    .hasMessageContainingAll("[cents]", "add public getters");
         }
     }
 
