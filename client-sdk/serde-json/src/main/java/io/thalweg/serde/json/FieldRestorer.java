@@ -7,6 +7,7 @@ import java.util.Set;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
@@ -123,9 +124,35 @@ final class FieldRestorer extends ValueDeserializerModifier {
                 methods.stream()
                         .filter(method -> written.isSetBy(method.getName()))
                         .findFirst()
-                        .ifPresent(method -> builder.addProperty(method.withSimpleName(written.name())));
+                        .ifPresentOrElse(
+                                method -> builder.addProperty(method.withSimpleName(written.name())),
+                                () -> requireDerived(config, builder, written));
             }
         }
         return builder;
+    }
+
+    /** A builder may compute a property that it does not accept, but not one that callers can set afterwards. */
+    private void requireDerived(DeserializationConfig config, BeanDeserializerBuilder builder, WrittenField written) {
+        JavaType built = builder.getBuildMethod().getType();
+        if (!written.isSettable() || isAcceptedIndirectly(config, builder, written) || isIgnored(built, written)) {
+            return;
+        }
+        throw new IllegalArgumentException("the property '" + written.name() + "' of "
+                + built.getRawClass().getName() + " is written, but its builder does not accept it; add a method"
+                + " to the builder, or mark the getter @JsonProperty(access = READ_ONLY) if it need not be read");
+    }
+
+    private static boolean isAcceptedIndirectly(
+            DeserializationConfig config, BeanDeserializerBuilder builder, WrittenField written) {
+        List<PropertyName> aliases = new ArrayList<>();
+        builder.getProperties().forEachRemaining(method -> aliases.addAll(method.findAliases(config)));
+        return builder.getAnySetter() != null || aliases.contains(PropertyName.construct(written.name()));
+    }
+
+    private boolean isIgnored(JavaType built, WrittenField written) {
+        BeanDescription bean = JacksonApi.describe(writer, built);
+        var ignorals = writer.getDefaultPropertyIgnorals(bean.getBeanClass(), bean.getClassInfo());
+        return ignorals != null && ignorals.getIgnored().contains(written.name());
     }
 }

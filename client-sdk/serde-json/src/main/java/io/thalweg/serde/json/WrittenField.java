@@ -1,5 +1,6 @@
 package io.thalweg.serde.json;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,13 @@ record WrittenField(BeanPropertyDefinition property, AnnotatedField field) {
     /** Whether a parameter or a builder's method with this name stands for the field. */
     boolean isSetBy(String mutator) {
         return normalize(mutator).equals(normalize(field.getName()));
+    }
+
+    /** Whether the property has a setter or a public field that is not final, and is not marked as read-only. */
+    boolean isSettable() {
+        JsonProperty marked = property.getAccessor().getAnnotation(JsonProperty.class);
+        boolean readOnly = marked != null && marked.access() == JsonProperty.Access.READ_ONLY;
+        return !readOnly && (property.hasSetter() || (field.isPublic() && !Modifier.isFinal(field.getModifiers())));
     }
 
     /** False if the getter converts the field to another type, so that the written value may mean something else. */

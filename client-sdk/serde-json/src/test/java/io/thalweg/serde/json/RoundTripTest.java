@@ -124,6 +124,25 @@ final class RoundTripTest {
         }
     }
 
+    @JsonDeserialize(builder = Noted.Builder.class)
+    static final class Noted {
+        private String note = "";
+
+        public String getNote() {
+            return note;
+        }
+
+        public void setNote(String note) {
+            this.note = note;
+        }
+
+        static final class Builder {
+            public Noted build() {
+                return new Noted();
+            }
+        }
+    }
+
     @JsonIgnoreProperties(value = "listed", allowGetters = true)
     static final class Excluded {
         public final int listed = Integer.parseInt("1");
@@ -278,6 +297,15 @@ final class RoundTripTest {
         assertRoundTrip(JsonSerde.of(Built.class), new Built(true));
         assertThat(read(Account.class, "{'isActive':true}").isActive()).isTrue();
         assertThat(read(Built.class, "{'isActive':true}").isActive()).isTrue();
+    }
+
+    @Test
+    void shouldRejectASettablePropertyThatTheBuilderWouldDrop() {
+        assertThatThrownBy(() -> read(Noted.class, "{'note':'gift'}"))
+                .hasMessageContainingAll("'note'", "Noted", "add a method to the builder");
+        assertRoundTrip(JsonSerde.of(Noted.class), new Noted());
+        assertThat(read(Built.class, "{'active':true,'label':'on','added':1}").getLabel())
+                .isEqualTo("on");
     }
 
     @Test
