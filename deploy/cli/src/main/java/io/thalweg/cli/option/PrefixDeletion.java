@@ -74,7 +74,7 @@ public final class PrefixDeletion {
         if (!yes && !output.json()) {
             terminal.err()
                     .println("nothing was changed; --yes deletes these " + matching.size()
-                            + ", unless they have members or locked records. Idle workers and consumers that use"
+                            + ", unless they have members, waiting workers or locked records. Consumers that use"
                             + " assign() are not detected");
         }
     }
