@@ -45,7 +45,7 @@ record WrittenField(BeanPropertyDefinition property, AnnotatedField field) {
                     .filter(field -> !ClassUtil.isJDKClass(field.getDeclaringClass()))
                     .ifPresent(field -> fields.add(new WrittenField(property, field)));
         }
-        return fields;
+        return List.copyOf(fields);
     }
 
     /** Returns the instance fields that are neither transient nor ignored. */
