@@ -73,6 +73,12 @@ export class Cluster {
     return this.#retry(bound, () => this.#topic(name, bound));
   }
 
+  /** What `topic` would return without a request. */
+  knownTopic(name: string): Topic | undefined {
+    const known = this.#topics.get(name);
+    return known && performance.now() < known.expires ? known.topic : undefined;
+  }
+
   /** Waits until the topic has more partitions than it had, or is another topic. */
   grownTopic({ name, topicId, partitions }: Topic, bound: Bound): Promise<Topic> {
     return this.#retry(bound, async () => {
@@ -176,8 +182,8 @@ export class Cluster {
   }
 
   async #topic(name: string, bound: Bound): Promise<Topic> {
-    const known = this.#topics.get(name);
-    if (known && performance.now() < known.expires) return known.topic;
+    const known = this.knownTopic(name);
+    if (known) return known;
     const metadata = await this.#atAny((broker) => this.#metadata(broker, [name], bound));
     const [topic] = metadata.topics;
     if (metadata.forbiddenTopics.length > 0)

@@ -71,7 +71,16 @@ export class Producer {
     requireType('function', { partitioner });
   }
 
-  async send<K, V>(record: ProducerRecord<K, V, Headers>): Promise<RecordMetadata> {
+  /** Not `async`: each further promise costs about as much as the encoding of a record. */
+  send<K, V>(record: ProducerRecord<K, V, Headers>): Promise<RecordMetadata> {
+    try {
+      return this.#admit(record);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  #admit<K, V>(record: ProducerRecord<K, V, Headers>): Promise<RecordMetadata> {
     const { topic, partition } = record;
     requireName('topic', topic);
     // Not in the constructor: a client that only reads may name any codec.
@@ -83,12 +92,8 @@ export class Producer {
       throw new ThalwegError('BUFFER_FULL', 'the send buffer is full; await earlier sends, or raise bufferBytes');
     }
     this.#bufferedBytes += bytes;
-    try {
-      const writer = this.#topics.getOrInsertComputed(topic, () => new TopicWriter(this.cluster, topic, this.options));
-      return await writer.send(content, bytes, partition);
-    } finally {
-      this.#bufferedBytes -= bytes;
-    }
+    const writer = this.#topics.getOrInsertComputed(topic, () => new TopicWriter(this.cluster, topic, this.options));
+    return writer.send(content, bytes, partition, () => (this.#bufferedBytes -= bytes));
   }
 }
 

@@ -23,6 +23,8 @@ export class TopicWriter {
   readonly #writers = new Map<string, PartitionWriter<Unrouted>>();
   /** Each record is routed after the one before, or it could overtake one that waits for metadata. */
   #routed = Promise.resolve();
+  /** The number of steps in `#routed` that have yet to end. */
+  #steps = 0;
   #router: KeylessRouter | undefined;
   /** The topic by which the records in the writers were placed. */
   #placedBy: Topic | undefined;
@@ -40,28 +42,50 @@ export class TopicWriter {
     this.options = options;
   }
 
-  async send(content: RecordContent, bytes: number, partition: number | undefined): Promise<RecordMetadata> {
+  /** Calls `onEnd` when the record has its outcome. */
+  send(
+    content: RecordContent,
+    bytes: number,
+    partition: number | undefined,
+    onEnd: () => void,
+  ): Promise<RecordMetadata> {
     const { promise, resolve, reject } = Promise.withResolvers<RecordMetadata>();
-    const record: Unrouted = { content, bytes, partition, bound: this.cluster.bound(), resolve, reject };
-    this.#routed = this.#routed.then(() => this.#route(record)).catch((error: unknown) => reject(unsent(error)));
-    try {
-      return await promise;
-    } finally {
+    const end = <T>(settle: (outcome: T) => void, outcome: T) => {
       if (record.router) record.router.pendingBytes -= bytes;
       this.#release(record);
-    }
+      onEnd();
+      settle(outcome);
+    };
+    const record: Unrouted = {
+      content,
+      bytes,
+      partition,
+      bound: this.cluster.bound(),
+      resolve: (stored) => end(resolve, stored),
+      reject: (error) => end(reject, error),
+    };
+    const topic = this.#steps === 0 ? this.cluster.knownTopic(this.name) : undefined;
+    if (topic && !this.#mustRepartition(topic)) this.#placeOrReject(record, topic);
+    else this.#enqueue(() => this.#route(record).catch((error: unknown) => record.reject(unsent(error))));
+    return promise;
+  }
+
+  #enqueue(step: () => Promise<void> | undefined): void {
+    this.#steps++;
+    this.#routed = this.#routed.then(step).finally(() => this.#steps--);
   }
 
   async #route(record: Unrouted): Promise<void> {
     let topic = await this.cluster.topic(this.name, record.bound);
-    while (this.#givenBack.length > 0 || this.#isOutgrownBy(topic)) {
+    while (this.#mustRepartition(topic)) {
       await this.#repartition();
       topic = await this.cluster.topic(this.name, record.bound);
     }
-    this.#place(record, topic);
+    this.#placeOrReject(record, topic);
   }
 
-  #isOutgrownBy({ topicId, partitions }: Topic): boolean {
+  #mustRepartition({ topicId, partitions }: Topic): boolean {
+    if (this.#givenBack.length > 0) return true;
     const former = this.#placedBy;
     if (!former || former.partitions.length >= partitions.length) return false;
     return this.#placed > 0 && former.topicId.equals(topicId);
@@ -73,15 +97,17 @@ export class TopicWriter {
     if (records.length === 0 || !this.#placedBy) return;
     const { bound } = records.reduce((a, b) => (a.bound.deadline > b.bound.deadline ? a : b));
     const outcome = await this.cluster.grownTopic(this.#placedBy, bound).then(
-      (topic) => (record: Unrouted) => this.#place(record, topic),
+      (topic) => (record: Unrouted) => this.#placeOrReject(record, topic),
       (error: unknown) => (record: Unrouted) => record.reject(unsent(error)),
     );
-    for (const record of records) {
-      try {
-        outcome(record);
-      } catch (error) {
-        record.reject(error);
-      }
+    for (const record of records) outcome(record);
+  }
+
+  #placeOrReject(record: Unrouted, topic: Topic): void {
+    try {
+      this.#place(record, topic);
+    } catch (error) {
+      record.reject(unsent(error));
     }
   }
 
@@ -107,7 +133,7 @@ export class TopicWriter {
   #takeBack(records: Unrouted[]): void {
     this.#givenBack = this.#givenBack.concat(records);
     for (const record of records) this.#release(record);
-    this.#routed = this.#routed.then(() => (this.#givenBack.length > 0 ? this.#repartition() : undefined));
+    this.#enqueue(() => (this.#givenBack.length > 0 ? this.#repartition() : undefined));
   }
 
   /** The record has left its writer. */
