@@ -65,8 +65,13 @@ export class TopicWriter {
       reject: (error) => end(reject, error),
     };
     const topic = this.#steps === 0 ? this.cluster.knownTopic(this.name) : undefined;
-    if (topic && !this.#mustRepartition(topic)) this.#placeOrReject(record, topic);
-    else this.#enqueue(() => this.#route(record).catch((error: unknown) => record.reject(unsent(error))));
+    if (topic && !this.#mustRepartition(topic)) {
+      this.#steps++; // A partitioner may send a record of its own.
+      this.#placeOrReject(record, topic);
+      this.#steps--;
+    } else {
+      this.#enqueue(() => this.#route(record).catch((error: unknown) => record.reject(unsent(error))));
+    }
     return promise;
   }
 

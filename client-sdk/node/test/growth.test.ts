@@ -104,3 +104,17 @@ for (const seed of [1, 2, 3, 4]) {
     assert.ok(broker.rejections > 0);
   });
 }
+
+test('stores a record before one that its partitioner sends', LIMIT, async (t) => {
+  const partitioner: ClientOptions['partitioner'] = ({ value }) => {
+    if (String(value) === 'outer') void client.send({ topic: LOG.topic, value: 'inner' });
+    return 0;
+  };
+  const { broker, client } = await start(t, () => 1, { partitioner });
+
+  await client.send({ topic: LOG.topic, value: 'first' });
+  await client.send({ topic: LOG.topic, value: 'outer' });
+  await client.flush();
+
+  assert.deepEqual(broker.logs[0], ['first', 'outer', 'inner']);
+});
