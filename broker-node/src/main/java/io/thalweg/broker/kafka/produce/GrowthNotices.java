@@ -32,6 +32,11 @@ public final class GrowthNotices {
     /** The client may ask any broker, so the others get time to learn of the split. */
     private static final long CLOSE_DELAY_MILLIS = 300;
 
+    /** Brokers close in turns, because kcat exits if it loses all connections at once. It reconnects within this. */
+    private static final long TURN_MILLIS = 200;
+
+    private static final int TURNS = 3;
+
     /** librdkafka does not reload after the loss of its only connection, so stale batches may go on. */
     private static final List<Long> REMINDER_MILLIS = List.of(3_500L, 6_500L);
 
@@ -102,7 +107,7 @@ public final class GrowthNotices {
         if (topic != null && topic.growth().grownIndex() > seenIndex) {
             onGrown(topic, writers);
             for (long millis : REMINDER_MILLIS) {
-                parts.timer().schedule(() -> remind(id), millis, TimeUnit.MILLISECONDS);
+                scheduleInTurn(() -> remind(id), millis);
             }
         }
     }
@@ -113,7 +118,14 @@ public final class GrowthNotices {
                 .filter(writer -> writer.knowsAllTopics
                         || writer.isBehind(topic, topic.partitions().size() - 1))
                 .forEach(writer -> growths.onOutdated(topic, writer.claim.client()));
-        parts.timer().schedule(() -> close(topic, affected), CLOSE_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        scheduleInTurn(() -> close(topic, affected), CLOSE_DELAY_MILLIS);
+    }
+
+    private void scheduleInTurn(Runnable task, long millis) {
+        long rank = parts.view().image().brokers().stream()
+                .filter(broker -> broker.id().compareTo(parts.self()) < 0)
+                .count();
+        parts.timer().schedule(task, millis + (rank % TURNS) * TURN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
