@@ -118,3 +118,46 @@ test('stores a record before one that its partitioner sends', LIMIT, async (t) =
 
   assert.deepEqual(broker.logs[0], ['first', 'outer', 'inner']);
 });
+
+test('places no record by a new count while an earlier one is in flight', LIMIT, async (t) => {
+  const repeated = Promise.withResolvers<Done>();
+  const counts: number[] = [];
+  let attempts = 0;
+  const port: number = await serve(t, {
+    getMetadata: (_: unknown, done: Done) => {
+      const partitions = Array.from({ length: attempts === 0 ? 1 : 2 }, () => ({ leader: 1 }));
+      const topics = [{ name: LOG.topic, topicId: LOG.topicId, partitions }];
+      done(null, { brokers: [{ brokerId: 1, host: '127.0.0.1', port }], topics });
+    },
+    initProducer: (_: unknown, done: Done) => done(null, { producerId: '1' }),
+    produce: (_: unknown, done: Done) => (attempts++ === 0 ? done(rejection('TIMED_OUT')) : repeated.resolve(done)),
+  });
+  const partitioner: ClientOptions['partitioner'] = (_, count) => {
+    counts.push(count);
+    if (count > 1) throw new Error('placed by the new count');
+    return 0;
+  };
+  const client = connect(t, port, { partitioner });
+  const record = { topic: LOG.topic, key: 'key', value: 'value' };
+  const first = client.send(record);
+  // The client has loaded the new count for this attempt.
+  const respond = await repeated.promise;
+
+  const second = assert.rejects(client.send(record), /placed by the new count/);
+  await nextTurn();
+  const whileInFlight = [...counts];
+  respond(null, { baseOffset: 0 });
+  await Promise.all([first, second]);
+
+  assert.deepEqual(whileInFlight, [1]);
+});
+
+test('frees the buffer of a record that is stored or rejected', LIMIT, async (t) => {
+  const { broker, client } = await start(t, () => 1, { bufferBytes: 100 });
+
+  await client.send({ topic: LOG.topic, value: 'a' });
+  await assert.rejects(client.send({ ...LOG, partition: 5, value: 'b' }), { reason: 'PARTITION_OUT_OF_RANGE' });
+  await client.send({ topic: LOG.topic, value: 'c' });
+
+  assert.deepEqual(broker.logs[0], ['a', 'c']);
+});
