@@ -36,7 +36,7 @@ final class GroupExpiryIT {
             assertThat(source.committed("billing", "orders").offset()).isEqualTo(3);
             assertThat(standby.committed("billing", "orders").offset()).isEqualTo(3);
 
-            standby.run("cluster promote").ended(0);
+            standby.run("cluster promote --reuse-offsets").ended(0);
             awaitExpiry(standby);
         }
     }

@@ -76,7 +76,7 @@ final class GrownTopicCopyIT {
             mirror(target, "").ended(0);
             assertThat(splits(target, "pending")).containsExactly(new TopicSplit(1, 2, List.of(-1L), false, true));
 
-            target.run("cluster promote").ended(0);
+            target.run("cluster promote --reuse-offsets").ended(0);
 
             assertUsableCopy(target, "");
         }
@@ -95,7 +95,7 @@ final class GrownTopicCopyIT {
             target.run("backup restore --allow-shift --prefix full-", folder.resolve("store"))
                     .ended(0);
             mirror(target, "").ended(0);
-            target.run("cluster promote").ended(0);
+            target.run("cluster promote --reuse-offsets").ended(0);
 
             for (String prefix : List.of("", "full-")) {
                 for (String topic : List.of("orders", "accounts")) {

@@ -176,7 +176,7 @@ final class LostNumbersIT {
         String mirror = "--timeout 5m --without-schemas --exclude workers --from";
         CommandRun.of(CopiedCluster.arguments("mirror --until-end " + mirror, from.name(), "--to", to.name()))
                 .ended(0);
-        to.run("cluster promote").ended(0, "\"offsets\":\"continued\"", "--skip-offsets");
+        to.run("cluster promote --reuse-offsets").ended(0, "\"offsets\":\"continued\"", "--skip-offsets");
         List.of("orders", "table")
                 .forEach(topic -> assertThat(to.records(topic, 0)).isEqualTo(from.records(topic, 0)));
         assertThat(send(to, "orders", "moved")).isEqualTo(from.locate(ORDERS, Position.latest()));

@@ -47,6 +47,27 @@ final class PromotionIT {
         }
     }
 
+    @Test
+    void shouldNotAssumeThatTheSourceStoppedBeforeASingleRun(@TempDir Path directory) {
+        try (var source = CopiedCluster.open(directory.resolve("source"), Map.of());
+                var target = CopiedCluster.open(directory.resolve("target"), Map.of())) {
+            source.run("topic create orders --partitions 1").ended(0);
+            CommandRun.withInput("copied\n", source.command("produce orders")).ended(0);
+            mirror(source, target).ended(0);
+
+            target.run("cluster promote").ended(4, "SOURCE_END_UNKNOWN", "--reuse-offsets", "--skip-offsets");
+
+            // The refusal has not locked out the mirror.
+            mirror(source, target).ended(0);
+            CommandRun.withInput("lost\n", source.command("produce orders")).ended(0);
+            LogName original = source.log("orders", 0);
+            long issued = source.client().copying().ends(original).logEnd();
+            target.run("cluster promote --skip-offsets").ended(0, "\"offsets\":\"skipped\"");
+            LogName copy = target.log("orders", 0);
+            assertThat(target.client().copying().ends(copy).logEnd()).isGreaterThan(issued);
+        }
+    }
+
     private static void backUp(CopiedCluster source, CopiedCluster target, Path store) {
         try (var late = new OpenTransaction(source.client(), "late", BOTH, "a")) {
             new OpenTransaction(source.client(), "early", "debits", "b").commit();

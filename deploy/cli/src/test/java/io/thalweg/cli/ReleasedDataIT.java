@@ -104,7 +104,7 @@ final class ReleasedDataIT {
         try (var standby = fixture.stored("standby", 1)) {
             open(standby, release);
 
-            run(standby, "cluster promote");
+            run(standby, "cluster promote --reuse-offsets");
 
             fixture.assertContent(standby, "copy");
             assertAcceptsWrites(standby);

@@ -85,7 +85,7 @@ final class StandbyMishapsIT {
         assertThat(target.client().admin().describeTopic("trimmed").join().config())
                 .doesNotContainKeys("retention.ms", "retention.bytes");
 
-        JsonNode report = target.run("cluster promote")
+        JsonNode report = target.run("cluster promote --skip-offsets")
                 .ended(0, "set back from offset 9 to 3")
                 .json();
 
@@ -143,7 +143,7 @@ final class StandbyMishapsIT {
             empty.run("topic create orders --partitions 2").ended(0);
             mirror("--from " + empty.name()).ended(4, "TOPIC_EXISTS");
         }
-        target.run("cluster promote").ended(0, "\"topics\":3");
+        target.run("cluster promote --skip-offsets").ended(0, "\"topics\":3");
         assertThat(target.committed("deleted", "orders").offset()).isEqualTo(8);
     }
 

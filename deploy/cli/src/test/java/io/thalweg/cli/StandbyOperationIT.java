@@ -257,7 +257,7 @@ final class StandbyOperationIT {
         // A mirror of an earlier release does not ask whether the target is promoted.
         try (var old = target.builder().clientId("thalweg-cli-mirror").connect()) {
             // The cut of the topic from Kafka does not cover transactions.
-            target.run("cluster promote").ended(0, "\"wholeTransactions\":false");
+            target.run("cluster promote --skip-offsets").ended(0, "\"wholeTransactions\":false");
 
             List<Runnable> changes = List.of(
                     () -> old.copying().append(log, 5, log.topicId(), List.of(), 9),

@@ -35,6 +35,11 @@ public final class Numbering {
         this.minOffset = minOffset;
     }
 
+    /** Whether the operator has decided for or against a gap. */
+    public boolean isChosen() {
+        return reuse || skip;
+    }
+
     /** Whether to treat numbers as lost, given what the command itself can tell. */
     public boolean applies(boolean mayBeLost) {
         return mayBeLost || skip;

@@ -32,9 +32,18 @@ public final class Failover {
 
     /** Returns the cuts at which the topics end. */
     public List<StoredCut> promote(Numbering numbering) {
-        List<StoredCut> cuts = new Promotion(
-                        client.copying(), topics, register, standby, new TransferSizes(System::nanoTime))
-                .run(force, published -> PromotedNumbers.skip(published, client, numbering, report));
+        StandbyState before = register.known();
+        if (!before.sealed()) {
+            PromotedNumbers.requireChoice(before.cuts(), numbering);
+        }
+        var promotion = new Promotion(client.copying(), topics, register, standby, new TransferSizes(System::nanoTime));
+        List<StoredCut> cuts = promotion.run(force, published -> {
+            // A mirror may have ended between the first check and the seal.
+            if (!before.sealed()) {
+                PromotedNumbers.requireChoice(published, numbering);
+            }
+            PromotedNumbers.skip(published, client, numbering, report);
+        });
         standby.reportUncovered(cuts);
         standby.handOverSplits(cuts);
         standby.open();

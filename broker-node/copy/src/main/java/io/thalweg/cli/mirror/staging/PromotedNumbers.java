@@ -4,6 +4,8 @@ import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.Numbering;
 import io.thalweg.cli.copy.Numbering.LostTail;
 import io.thalweg.cli.copy.SourceCluster;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.metadata.model.LostNumbers;
@@ -16,8 +18,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Skips the numbers that a standby's source may have issued after the cuts. An applied cut has lost nothing, because a
- * mirror has ended at it, or an earlier promotion has skipped its numbers.
+ * Skips the numbers that a standby's source may have issued after the cuts. A cut is applied if an earlier promotion
+ * has skipped its numbers, or if a mirror has ended at it; only the operator knows whether the source then went on.
  */
 public final class PromotedNumbers {
     /** Why a promotion has skipped nothing. */
@@ -26,6 +28,19 @@ public final class PromotedNumbers {
                     + " accepted records after it, run the command again with --skip-offsets before applications write";
 
     private PromotedNumbers() {}
+
+    /** @param cuts of a standby that no earlier promotion has sealed */
+    static void requireChoice(List<StoredCut> cuts, Numbering numbering) {
+        if (!numbering.isChosen() && !cuts.stream().allMatch(PromotedNumbers::mayHaveLost)) {
+            throw new CommandFailure(
+                    ExitCode.REFUSED,
+                    "SOURCE_END_UNKNOWN",
+                    "the last copy of some topics is from `mirror --until-end`, and the source may have issued more"
+                            + " offsets since",
+                    "add --reuse-offsets if the producers of all copied topics had stopped before their last copy;"
+                            + " otherwise, or if in doubt, add --skip-offsets");
+        }
+    }
 
     /** Call it after the cuts are published, and before they are marked as applied. */
     static void skip(List<StoredCut> cuts, ThalwegClient client, Numbering numbering, CopyReport report) {
