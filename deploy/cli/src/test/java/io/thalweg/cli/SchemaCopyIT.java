@@ -278,7 +278,8 @@ final class SchemaCopyIT {
         Path store = directory.resolve("store");
         String note = "may not describe, and these are omitted";
 
-        runAs(reader, "backup create --without-access", store).ended(0, note);
+        runAs(reader, "backup create --without-access", store).ended(4, "describe all topics");
+        runAs(reader, "backup create --without-access --only-visible", store).ended(0, note);
         runAs(writer, "backup restore --prefix team-", store).ended(0);
         assertCopied("team-value", "team-team-value");
         assertThat(copy.resolve(original.get("team-value", 3).join().id())
@@ -290,8 +291,10 @@ final class SchemaCopyIT {
         original.setCompatibility(GLOBAL, Compatibility.NONE).join();
         original.setCompatibility("shared/unit", Compatibility.NONE).join();
         copy.setCompatibility("shared/unit", Compatibility.FULL).join();
-        CommandRun.of(CopiedCluster.arguments("mirror --until-end --from", reader, "--to", writer))
-                .ended(0, note);
+        Object[] ends = {"--until-end", "--from", reader, "--to", writer};
+        CommandRun.of(CopiedCluster.arguments("mirror", ends)).ended(4, "describe all topics");
+        CommandRun.of(CopiedCluster.arguments("mirror --topic team", ends)).ended(4, "describe all groups");
+        CommandRun.of(CopiedCluster.arguments("mirror --only-visible", ends)).ended(0, note);
         original.setCompatibility(GLOBAL, null).join();
         assertCopied("team-value", "team-value");
         assertThat(target.records("team", 0)).isEqualTo(source.records("team", 0));

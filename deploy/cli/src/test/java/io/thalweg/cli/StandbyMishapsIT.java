@@ -230,7 +230,7 @@ final class StandbyMishapsIT {
     }
 
     @Test
-    void shouldKeepAGroupThatKafkaNoLongerLists() throws IOException {
+    void shouldNotOmitOrDeleteWhatKafkaHides() throws IOException {
         String address = "127.0.0.1:" + ports.get(2);
         try (var kafka = new CopiedCluster(directory.resolve("kafka"), Map.of("listener.kafka.bind", address))) {
             kafka.run("topic create clicks --partitions 2").ended(0);
@@ -251,12 +251,20 @@ final class StandbyMishapsIT {
                     """.formatted(
                             directory.resolve("kafka/security/ca.crt"), PlainLoginModule.class.getName()));
             String from = "--from-kafka " + address + " --kafka-config " + login;
-            mirror(from).ended(4, "TARGET_NOT_SECURED", "--allow-open-target");
+            mirror(from + " --only-visible").ended(4, "TARGET_NOT_SECURED", "--allow-open-target");
             from += " --allow-open-target";
-            mirror(from).ended(0);
-            kafka.run("acl deny mirror --group hidden --operation describe").ended(0);
+            mirror(from).ended(4, "FORBIDDEN", "may not describe all topics");
+            mirror(from + " --topic cl*").ended(4, "FORBIDDEN", "may not describe all topics");
+            mirror(from + " --topic clicks").ended(4, "FORBIDDEN", "may not describe all groups");
+            mirror(from + " --only-visible").ended(0);
 
+            from += " --topic clicks";
+            kafka.run("acl allow mirror --group * --operation describe").ended(0);
+            kafka.run("acl deny mirror --group hidden --operation describe").ended(0);
             mirror(from).ended(0);
+
+            kafka.run("acl deny mirror --topic clicks --operation all").ended(0);
+            mirror(from).ended(4, "FORBIDDEN", "the copied topic clicks");
         }
 
         assertThat(target.committed("hidden", "clicks").offset()).isEqualTo(8);

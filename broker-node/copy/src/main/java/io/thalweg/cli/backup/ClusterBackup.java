@@ -30,6 +30,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
@@ -101,6 +102,7 @@ public final class ClusterBackup {
         Map<LogName, Manifest.Log> earlier = reusableLogs(previous, before);
         ExportedAccess access = withAccess ? source.access("add --without-access") : null;
         AccessMode mode = access == null ? source.accessMode() : access.mode();
+        source.requireVisible(choice, Set.of(), true);
         List<TopicShape> shapes = source.topics(choice);
         List<TopicShape> included = shapes.stream()
                 .filter(topic -> BackupSource.includes(choice, topic))

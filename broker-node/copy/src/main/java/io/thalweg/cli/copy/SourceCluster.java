@@ -8,6 +8,7 @@ import io.thalweg.client.api.RejectedException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.access.AccessMode;
+import io.thalweg.client.api.access.Identity;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.copy.ClusterCut;
@@ -61,6 +62,24 @@ public final class SourceCluster {
 
     public void requireLevel() {
         LevelCheck.require(client.admin(), "source");
+    }
+
+    /**
+     * Fails if the cluster may hide chosen topics, or groups, from this user.
+     *
+     * @param copied the topics that the target has from earlier runs
+     */
+    public void requireVisible(TopicChoice choice, Set<String> copied, boolean withGroups) {
+        Identity user = Workers.await(client.access().whoAmI());
+        if (choice.onlyVisible() || user.superUser() || user.mode() != AccessMode.ENFORCE) {
+            return;
+        }
+        List<String> listed = logs().topics().stream().map(TopicSummary::name).toList();
+        // No topic is wanted, so only a hidden one counts.
+        SourceVisibility.requireTopics(choice, copied, listed, name -> mayExist(name, _ -> false));
+        if (withGroups) {
+            SourceVisibility.requireGroups(group -> !isVisible(group));
+        }
     }
 
     public Copying logs() {

@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
  * The topics to copy, as patterns in which {@code *} is a wildcard.
  *
  * @param included empty for all topics
+ * @param onlyVisible whether the copy may lack the topics and groups that the source hides from its user
  */
-public record TopicChoice(List<String> included, List<String> excluded) {
+public record TopicChoice(List<String> included, List<String> excluded, boolean onlyVisible) {
 
-    public static final TopicChoice ALL = new TopicChoice(List.of(), List.of());
+    public static final TopicChoice ALL = new TopicChoice(List.of(), List.of(), false);
 
     public boolean has(String topic) {
         return (included.isEmpty() || included.stream().anyMatch(pattern -> matches(pattern, topic)))

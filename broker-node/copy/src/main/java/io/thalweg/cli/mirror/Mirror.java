@@ -103,6 +103,7 @@ final class Mirror implements CopySource {
     public void open() {
         // In this step, so that a continuous mirror waits for a source without a metadata quorum.
         source.requireLevel();
+        source.requireVisible(choice, target.copiedTopics(), withGroups);
         if (withGroups) {
             target.followDeletionsOf(source::isVisible);
         }

@@ -172,7 +172,9 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
 
     @Override
     public void open() {
-        topics.start(copiedTopics.get());
+        Set<String> copied = copiedTopics.get();
+        KafkaVisibility.require(source, rules.topics(), copied, rules.target().withGroups());
+        topics.start(copied);
     }
 
     @Override

@@ -73,7 +73,10 @@ final class MirroredTopics {
     /** @param withSettings whether to read the settings of unchanged topics too */
     void refresh(boolean withSettings) {
         forgetIncomplete();
-        Map<String, TopicShape> outlines = source.outlines(source.topicNames().stream()
+        // The list lacks a topic whose permission was revoked, as it lacks a deleted one.
+        Set<String> names = new HashSet<>(topics.keySet());
+        names.addAll(source.topicNames());
+        Map<String, TopicShape> outlines = source.outlines(names.stream()
                 .filter(name -> choice.has(name) && !report.isIncomplete(name))
                 .toList());
         forgetReplaced(Set.copyOf(topics.keySet()), outlines);

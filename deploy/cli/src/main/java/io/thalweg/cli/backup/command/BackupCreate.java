@@ -33,6 +33,9 @@ final class BackupCreate implements Callable<Integer> {
             description = "exclude the records that tiering has uploaded; STORE must be the tier's location")
     private boolean withoutTiered;
 
+    @Option(names = "--only-visible", description = "omit the topics and groups that the user may not describe")
+    private boolean onlyVisible;
+
     @Mixin
     private final TopicOptions topics = new TopicOptions();
 
@@ -54,7 +57,7 @@ final class BackupCreate implements Callable<Integer> {
             if (withoutTiered) {
                 backup.omitTiered();
             }
-            Manifest made = backup.run(topics.choice(), !withoutAccess, full);
+            Manifest made = backup.run(topics.choice(onlyVisible), !withoutAccess, full);
             BackupView.print(terminal, output, made, "finished");
         }
         return 0;

@@ -23,6 +23,10 @@ public final class TopicOptions {
     private List<String> excluded = new ArrayList<>();
 
     public TopicChoice choice() {
-        return new TopicChoice(included, excluded);
+        return choice(false);
+    }
+
+    public TopicChoice choice(boolean onlyVisible) {
+        return new TopicChoice(included, excluded, onlyVisible);
     }
 }

@@ -71,6 +71,9 @@ public final class MirrorCommand implements Callable<Integer> {
             description = "continue if the source deleted records or tombstones before they were copied")
     private boolean skipLost;
 
+    @Option(names = "--only-visible", description = "omit the topics and groups that the user may not describe")
+    private boolean onlyVisible;
+
     @Option(names = "--no-compaction", description = "do not compact the target; compaction can shift offsets")
     private boolean noCompaction;
 
@@ -123,7 +126,7 @@ public final class MirrorCommand implements Callable<Integer> {
 
     private MirrorRun.Rules rules() {
         return new MirrorRun.Rules(
-                topics.choice(),
+                topics.choice(onlyVisible),
                 options.target(),
                 standby.access(withAccess),
                 !untilEnd,
