@@ -4,6 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.cli.deadletter.LetterFilter;
+import io.thalweg.cli.deadletter.LetterLog;
+import io.thalweg.cli.deadletter.LetterResolver;
+import io.thalweg.cli.deadletter.LetterSelection;
+import io.thalweg.cli.deadletter.PartitionReader;
+import io.thalweg.cli.deadletter.command.ConsumerReader;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.TopicPartition;
@@ -22,7 +28,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -212,6 +220,44 @@ interface DeadLetterCases {
 
             assertThat(run("consume scans --group workers --until-end").lines()).containsExactly("image", "image");
         }
+    }
+
+    @Test
+    default void shouldNotRedeliverALetterThatAnotherRunIsDiscarding() throws Exception {
+        run("topic create contested --partitions 1").ended(0);
+        run("topic create contested.dead --partitions 2").ended(0);
+        var first = new FutureTask<CommandRun>(() -> run("dead-letter redeliver contested.dead --yes"));
+        var second = new FutureTask<CommandRun>(() -> run("dead-letter redeliver contested.dead --yes"));
+        try (ThalwegClient client = ThalwegClient.connect(bootstrap());
+                var producer = client.producer(Serdes.bytes(), Serdes.bytes()).build();
+                var reader = ConsumerReader.forRanges(client, Duration.ofMinutes(1))) {
+            producer.sendAndWait(letter("contested.dead", store(client, "contested", "once")));
+            var startsRivals = new AtomicBoolean();
+            PartitionReader overtaken = (partition, offset) -> {
+                if (startsRivals.getAndSet(false)) {
+                    Thread.ofPlatform().start(first);
+                    Thread.ofPlatform().start(second);
+                    await().atMost(Duration.ofMinutes(1))
+                            .until(() -> first.isDone() || members(client, "contested.dead.resolved") == 3);
+                }
+                return reader.read(partition, offset);
+            };
+            try (var log = new LetterLog(client, overtaken, "contested.dead")) {
+                var all = new LetterSelection(Set.of(), new LetterFilter(null, ""), null, log.ends());
+                var discard = new LetterResolver(log, all, null);
+                discard.plan();
+                startsRivals.set(true);
+                assertThat(discard.apply().letters()).isEqualTo(1);
+            }
+        }
+
+        first.get().ended(0, "0 sent back");
+        second.get().ended(0, "0 sent back");
+        assertThat(run("consume contested --group workers --until-end").lines()).containsExactly("once");
+    }
+
+    private static int members(ThalwegClient client, String group) {
+        return client.admin().describeGroup(group).join().members().size();
     }
 
     private static ConsumerRecord<byte[], byte[]> store(ThalwegClient client, String topic, String value) {

@@ -1,5 +1,7 @@
 package io.thalweg.cli.deadletter;
 
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;
@@ -8,12 +10,16 @@ import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.consumer.OffsetReset;
+import io.thalweg.client.api.consumer.RebalanceListener;
 import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.serde.Serdes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,6 +32,11 @@ import java.util.stream.IntStream;
  * Which letters are resolved is the position of the group that has the topic's name and {@code .resolved}.
  */
 public final class LetterLog implements AutoCloseable {
+    /** Longer than the session timeout, after which a run that was killed loses the lock. */
+    private static final Duration LOCK_WAIT = Duration.ofSeconds(12);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
     private final String topic;
     private final Map<TopicPartition, ListedOffset> extents;
     private final PartitionReader reader;
@@ -48,6 +59,7 @@ public final class LetterLog implements AutoCloseable {
         extents = new TreeMap<>(await(client.admin().listOffsets(ends)));
         positions = client.consumer(Serdes.bytes(), Serdes.bytes())
                 .group(topic + ".resolved")
+                .reset(OffsetReset.EARLIEST)
                 .build();
     }
 
@@ -86,9 +98,50 @@ public final class LetterLog implements AutoCloseable {
         }
     }
 
+    /**
+     * Excludes other runs until {@link #close}, by owning every partition in the group. A member gives up partitions
+     * only in a poll, so the holder must not poll again. If its session expires, {@link #store} fails.
+     */
+    void lock() {
+        RebalanceListener listener = new RebalanceListener() {
+            @Override
+            public void onAssigned(Set<TopicPartition> partitions) {
+                positions.pause(partitions);
+                if (ownsAll()) {
+                    positions.wakeup();
+                }
+            }
+        };
+        positions.subscribe(List.of(topic), listener);
+        long startNanos = System.nanoTime();
+        while (!ownsAll()) {
+            if (System.nanoTime() - startNanos > LOCK_WAIT.toNanos()) {
+                throw new CommandFailure(
+                        ExitCode.REFUSED,
+                        "GROUP_NOT_EMPTY",
+                        "another run is redelivering or discarding the dead letters of " + topic,
+                        "try again when it has ended; `thalweg group describe " + topic + ".resolved` shows it");
+            }
+            Set<TopicPartition> share = positions.assignment();
+            if (!share.isEmpty() && !share.contains(new TopicPartition(topic, 0))) {
+                // Waiting runs split the partitions. By joining again, this one yields to the owner of the first.
+                positions.subscribe(List.of(topic), listener);
+            }
+            positions.poll(POLL);
+        }
+    }
+
+    private boolean ownsAll() {
+        return positions.assignment().containsAll(extents.keySet());
+    }
+
+    Map<TopicPartition, CommittedOffset> commits() {
+        return positions.committed(extents.keySet());
+    }
+
     /** What is resolved in each partition, in their order. */
     Map<TopicPartition, ResolvedLetters> resolved() {
-        Map<TopicPartition, CommittedOffset> commits = positions.committed(extents.keySet());
+        Map<TopicPartition, CommittedOffset> commits = commits();
         Map<TopicPartition, ResolvedLetters> resolved = new TreeMap<>();
         extents.keySet()
                 .forEach(partition -> resolved.put(

@@ -8,6 +8,7 @@ import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ public final class LetterResolver {
     private final LetterLog log;
     private final LetterSelection selection;
     private final @Nullable Sender sender;
+    private Map<TopicPartition, CommittedOffset> plannedCommits = Map.of();
 
     /** What a redelivery needs in addition to a discard. */
     public record Sender(RedeliveryCheck check, RedeliveryProducer producer) {}
@@ -52,6 +54,7 @@ public final class LetterResolver {
 
     /** Returns what {@link #apply} would do, and changes nothing. */
     public ResolveReport plan() {
+        plannedCommits = log.commits();
         ResolveReport plan = new ResolveReport();
         Set<LetterId> missing = new HashSet<>(selection.ids());
         selectedPartitions()
@@ -88,6 +91,10 @@ public final class LetterResolver {
 
     /** Call {@link #plan} first: it rejects a selection that cannot be stored. */
     public ResolveReport apply() {
+        log.lock();
+        if (!log.commits().equals(plannedCommits)) {
+            plan(); // Another run has resolved letters, so the selection may be invalid.
+        }
         ResolveReport report = new ResolveReport();
         selectedPartitions().forEach((partition, resolved) -> {
             log.store(partition, resolved.commit()); // Who may not mark letters learns it before any is sent.

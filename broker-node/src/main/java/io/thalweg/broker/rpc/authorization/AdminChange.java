@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.authorization;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.thalweg.broker.group.ResolvedGroups;
 import io.thalweg.broker.rpc.PartitionLookup;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.audit.AuditEvent;
@@ -45,9 +46,9 @@ record AdminChange(String resource, String detail, boolean frequent) {
         return of("broker:" + id);
     }
 
-    /** A commit without a member has the effect of a reset. */
+    /** A commit without a member has the effect of a reset, and one of {@code TOPIC.resolved} resolves letters. */
     static @Nullable AdminChange commit(CommitOffsetsRequest request, Authorizer names) {
-        return request.getMemberId().isEmpty()
+        return request.getMemberId().isEmpty() || request.getGroup().endsWith(ResolvedGroups.SUFFIX)
                 ? group(request.getGroup())
                         .withOffsets(request.getOffsetsList(), names)
                         .asFrequent()
