@@ -87,6 +87,7 @@ test("a key with a schema is found, whichever version has encoded it", async () 
 
   const fields = ["id", "shop"].map((name) => ({ name, type: "int" }));
   await create("carts");
+  await cluster.call("SchemaService/AlterSchemaConfig", { subject: "carts-key", compatibility: "BACKWARD" });
   await register("carts-key", { type: "record", name: "Key", fields });
   await produce("carts", '{"id":7,"shop":1}', "old");
   await register("carts-key", { type: "record", name: "Key", fields: fields.toReversed() });

@@ -80,6 +80,21 @@ final class SchemaServiceIT {
     }
 
     @Test
+    void shouldAddAKeySchemaOnlyToASubjectWithItsOwnLevel() {
+        SchemaVersion first = admin.register("carts-key", avro("Cart", "id:int"));
+        var wider = avro("Cart", "id:int", "shop:int?");
+
+        assertThatThrownBy(() -> admin.register("carts-key", wider))
+                .hasMessageContainingAll("every key", "schema config carts-key");
+
+        admin.level("carts-key", "BACKWARD");
+        assertThat(admin.register("carts-key", wider).getVersion()).isEqualTo(2);
+        admin.level("carts-key", "");
+        assertThat(admin.register("carts-key", avro("Cart", "id:int")).getId()).isEqualTo(first.getId());
+        assertThat(admin.register("carts-key", wider).getVersion()).isEqualTo(2);
+    }
+
+    @Test
     void shouldNameTheFieldOfAnIncompatibleSchema() {
         admin.register("staff", avro("Employee"));
 

@@ -178,6 +178,20 @@ interface SchemaCases {
         run("", "consume union --max 1").ended(0, "{\"name\":\"Ann\"}");
     }
 
+    @Test
+    default void shouldApplySeveralKeySchemasOnlyToANewSubject() {
+        String history = "schemas:\n" + keyEntry("int") + keyEntry("long");
+        run(history, "apply --yes -f -").ended(0);
+        run(history, "apply --yes -f -").ended(0);
+
+        run(history + keyEntry("double"), "apply --yes -f -").ended(4, "every key");
+        run("'double'", "schema check badge-key - --type avro").ended(4, "every key");
+    }
+
+    private static String keyEntry(String type) {
+        return "  - {subject: badge-key, type: avro, schema: '\\'" + type + "\\''}\n";
+    }
+
     /** The record's name is {@code a.TOPIC}, so that no other subject shares its id. */
     private void writeAnn(String topic, String subject) {
         run("", "topic create " + topic + " --partitions 1").ended(0);

@@ -176,6 +176,26 @@ final class Candidate {
         return type == SchemaType.PROTOBUF && !text.contains(";") && !text.contains("{");
     }
 
+    /** Returns why the subject, with its present settings, would reject this schema as a new version. */
+    List<String> problems(String subject) {
+        List<String> problems = keyProblems(subject);
+        return problems.isEmpty() ? problems(subject, image.compatibility(subject)) : problems;
+    }
+
+    /** A serialized key contains its schema id, so even a compatible version changes its partition and identity. */
+    List<String> keyProblems(String subject) {
+        boolean movesKeys = subject.endsWith("-key")
+                && image.subject(subject).config().compatibility() == null
+                && image.compatibility(subject) != SchemaConfig.Compatibility.NONE
+                && image.newestFirst(subject, false).findAny().isPresent();
+        if (!movesKeys) {
+            return List.of();
+        }
+        return List.of("a new key schema changes the bytes of every key, so ordering, compaction and lookups treat"
+                + " it as another key; keep the registered schema, or accept this with `thalweg schema config "
+                + subject + " --compatibility none`, or with a stricter level");
+    }
+
     /** Returns the problems with the newest version that has any, among those that the level covers. */
     List<String> problems(String subject, SchemaConfig.Compatibility level) {
         return image.newestFirst(subject, false)

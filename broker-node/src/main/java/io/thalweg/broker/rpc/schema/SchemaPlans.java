@@ -78,7 +78,7 @@ final class SchemaPlans {
         if (image.mode(name) != SchemaConfig.Mode.READWRITE) {
             throw rejected(Replies.failure(SchemaRejections.wrongMode(image, name)));
         }
-        List<String> problems = candidate.problems(name, level);
+        List<String> problems = candidate.problems(name);
         if (!problems.isEmpty()) {
             throw rejected(
                     SchemaError.INCOMPATIBLE,
@@ -104,9 +104,7 @@ final class SchemaPlans {
         return equal.find(request.getNormalize())
                 .or(() -> equal.reorderedJson()
                         .filter(version -> image.mode(name) != SchemaConfig.Mode.READWRITE
-                                || !candidate
-                                        .problems(name, image.compatibility(name))
-                                        .isEmpty()));
+                                || !candidate.problems(name).isEmpty()));
     }
 
     private Plan<SchemaVersion> registerWithId(RegisterSchemaRequest request, Candidate candidate) {

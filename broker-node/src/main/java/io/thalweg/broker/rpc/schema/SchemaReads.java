@@ -153,8 +153,12 @@ final class SchemaReads {
         EqualVersions equal = candidate.in(subject, request.getMatchEqual(), false);
         boolean registered =
                 equal.find(request.getNormalize()).or(equal::reorderedJson).isPresent();
+        // A requested level stands for the subject's own.
+        List<String> keyProblems = registered || requested != null ? List.of() : candidate.keyProblems(subject);
         List<String> problems;
-        if (request.getVersion() == 0) {
+        if (!keyProblems.isEmpty() && (request.getVersion() == 0 || request.getVersion() == SchemaRequests.LATEST)) {
+            problems = keyProblems;
+        } else if (request.getVersion() == 0) {
             problems = registered ? List.of() : candidate.problems(subject, level);
         } else if (request.getVersion() == SchemaRequests.LATEST
                 && image.newestFirst(subject, false).findAny().isEmpty()) {

@@ -139,22 +139,41 @@ final class SchemaChanges {
                     "subject '" + subject + "' accepts no new version in the mode " + config.effectiveMode());
         }
         boolean first = growing.add(subject);
+        Compatibility inherited = config.compatibility() == null ? levels.get(Declaration.Schema.ALL_SUBJECTS) : null;
+        Compatibility level = levels.containsKey(subject) ? levels.get(subject) : inherited;
+        Compatibility effective = Objects.requireNonNullElse(level, config.effectiveCompatibility());
+        boolean fixedKey = subject.endsWith("-key")
+                && config.compatibility() == null
+                && !levels.containsKey(subject)
+                && effective != Compatibility.NONE;
         if (resolved) {
-            Compatibility inherited =
-                    config.compatibility() == null ? levels.get(Declaration.Schema.ALL_SUBJECTS) : null;
-            Compatibility level = levels.containsKey(subject) ? levels.get(subject) : inherited;
-            Workers.await(registry.check(subject, schema.get(), first ? level : Compatibility.NONE))
+            // The broker would take an inherited level for the key subject's own.
+            Compatibility checked = fixedKey ? null : level;
+            Workers.await(registry.check(subject, schema.get(), first ? checked : Compatibility.NONE))
                     .forEach(reason ->
                             problems.rejected(entry.line(), "incompatible with subject '" + subject + "': " + reason));
         }
         if (!resolved || !first) {
             plan.warn(subject, "the schema depends on another new schema, so it is checked only when it is registered");
         }
+        boolean keyHistory = fixedKey && !first && unlessMissing(registry.get(subject, SchemaVersion.LATEST)) == null;
+        Supplier<CompletableFuture<SchemaVersion>> register = () -> registry.register(subject, schema.get());
         plan.add(new Change.Request(
                 Step.REGISTER_SCHEMA,
                 subject,
                 text.type() + " schema of line " + entry.line(),
-                client -> registry.register(subject, schema.get()).thenAccept(version::complete)));
+                client -> (keyHistory ? withLevel(subject, effective, register) : register.get())
+                        .thenAccept(version::complete)));
+    }
+
+    /** A key subject needs its own level for a second version. One that this file creates has no keys to move. */
+    private CompletableFuture<SchemaVersion> withLevel(
+            String subject, Compatibility level, Supplier<CompletableFuture<SchemaVersion>> register) {
+        CompletableFuture<SchemaVersion> added =
+                registry.setCompatibility(subject, level).thenCompose(_ -> register.get());
+        return added.handle((_, _) -> subject)
+                .thenCompose(_ -> registry.setCompatibility(subject, null))
+                .thenCompose(_ -> added);
     }
 
     private CompletableFuture<SchemaReference> resolve(Declaration.Reference reference) {
