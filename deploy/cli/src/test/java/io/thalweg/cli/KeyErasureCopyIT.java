@@ -2,6 +2,8 @@ package io.thalweg.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,6 +53,41 @@ final class KeyErasureCopyIT {
             assertThat(standby.records("people", 0)).isEqualTo(source.records("people", 0));
 
             checkBackupFromBeforeTheIndex(source, folder.resolve("earlier"));
+        }
+    }
+
+    @Test
+    void shouldNotRestoreAKeyThatWasErasedAfterTheBackup(@TempDir Path folder) throws IOException {
+        Path store = folder.resolve("store");
+        try (var cluster = CopiedCluster.open(folder.resolve("source"), Map.of())) {
+            cluster.run("topic create people --partitions 1 --config key.index=true")
+                    .ended(0);
+            produce(cluster, "ann=secret\nbob=kept\nann=secret too\n");
+            produce(cluster, "ann=secret alone\n");
+            String id = cluster.run("backup create", store).json().get("id").asString();
+            // The key moves to another partition.
+            cluster.run("topic alter people --partitions 3").ended(0);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .ignoreExceptionsInstanceOf(AssertionError.class)
+                    .until(() -> cluster.run("erase people ann --yes").ended(0), _ -> true);
+            produce(cluster, "ann=again\n");
+            String restore = "backup restore --id " + id + " --topic people --without-groups --prefix ";
+
+            cluster.run(restore + "live-", store).ended(0, "without 1 erased key");
+            String later = cluster.run("backup create", store).json().get("id").asString();
+            cluster.run("topic delete people --yes").ended(0);
+            cluster.run(restore + "stored-", store).ended(0, "without 1 erased key");
+            cluster.run(restore.replace(id, later) + "later-", store).ended(0);
+
+            for (String topic : List.of("live-people", "stored-people")) {
+                assertThat(cluster.records(topic, 0)).containsOnlyKeys(1L);
+            }
+            cluster.run("get later-people ann").ended(0);
+
+            Files.writeString(store.resolve("manifests/" + later + ".json"), "damaged");
+            cluster.run(restore + "unsure-", store).ended(1, "ERASURES_UNKNOWN");
+            cluster.run(restore + "unsure- --skip-damaged", store).ended(0, "cannot search backup " + later);
         }
     }
 

@@ -54,6 +54,7 @@ public final class Attachments implements TopicHistories {
     private static final Duration SILENCE = Duration.ofMinutes(10);
 
     private final RestoreSource source;
+    private final LaterErasures erasures;
     private final Supplier<TierLocation> location;
     private final Mode mode;
     private final ThalwegClient client;
@@ -64,11 +65,13 @@ public final class Attachments implements TopicHistories {
     /** @param location where the brokers find the source */
     public Attachments(
             RestoreSource source,
+            LaterErasures erasures,
             Supplier<TierLocation> location,
             Mode mode,
             ThalwegClient client,
             Consumer<String> notes) {
         this.source = source;
+        this.erasures = erasures;
         this.location = location;
         this.mode = mode;
         this.client = client;
@@ -87,6 +90,10 @@ public final class Attachments implements TopicHistories {
     @Override
     public Optional<Attached> create(TopicShape shape, NewTopic topic) {
         if (mode == Mode.NEVER || tiered(shape).isEmpty()) {
+            return Optional.empty();
+        }
+        if (erasures.countIn(shape) > 0) {
+            replay(shape.name(), "they may include records of keys that were erased later");
             return Optional.empty();
         }
         TieredCluster tier = requireNonNull(source.tier());

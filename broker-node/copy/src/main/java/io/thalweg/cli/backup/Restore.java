@@ -22,6 +22,7 @@ import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.copy.schedule.CopyMode;
 import io.thalweg.cli.copy.schedule.StepResult;
+import io.thalweg.cli.terminal.Amount;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
@@ -80,7 +81,7 @@ public final class Restore implements CopySource, CopyTarget {
 
     /** What is restored. */
     public record Selection(
-            Manifest manifest, boolean withGroups, @Nullable TargetSchemas schemas) {}
+            Manifest manifest, boolean withGroups, @Nullable TargetSchemas schemas, LaterErasures erasures) {}
 
     /** @param progress hears how many bytes of the backup are dealt with */
     public Restore(
@@ -132,6 +133,12 @@ public final class Restore implements CopySource, CopyTarget {
                         shape -> report.note(
                                 "topic " + shape.name()
                                         + " was itself still being restored, so it may lack records; its queues wait until you set its retention.ms"));
+        for (TopicShape shape : shapes) {
+            long keys = selection.erasures().countIn(shape);
+            if (keys > 0) {
+                report.note("topic " + shape.name() + " is restored without " + Amount.of(keys, "erased key"));
+            }
+        }
         if (selection.withGroups()) {
             requireNoMembers();
         }
@@ -302,7 +309,8 @@ public final class Restore implements CopySource, CopyTarget {
             List<StoredBatch> batches = copying.split(log.name(), chunk).stream()
                     .filter(batch -> batch.nextOffset() > from)
                     .toList();
-            awaitSpace(() -> copy.write(new LogCut(log.end(), log.excluded()).mask(batches)));
+            List<StoredBatch> kept = selection.erasures().filter(log, batches);
+            awaitSpace(() -> copy.write(new LogCut(log.end(), log.excluded()).mask(kept)));
             unread.addAndGet(-chunk.length);
             advance(chunk.length);
         };
@@ -318,7 +326,7 @@ public final class Restore implements CopySource, CopyTarget {
             List<StoredBatch> batches = copying.split(log.name(), chunk).stream()
                     .filter(batch -> batch.offset() < log.start())
                     .toList();
-            awaitSpace(() -> copy.write(batches));
+            awaitSpace(() -> copy.write(selection.erasures().filter(log, batches)));
             unread.addAndGet(-chunk.length);
             advance(chunk.length);
         };

@@ -3,6 +3,7 @@ package io.thalweg.cli.backup.command;
 import io.thalweg.cli.backup.Attachments;
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.ExpiredRecords;
+import io.thalweg.cli.backup.LaterErasures;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Omissions;
 import io.thalweg.cli.backup.Restore;
@@ -114,7 +115,7 @@ final class BackupRestore implements Callable<Integer> {
 
     @Option(
             names = "--skip-damaged",
-            description = "leave out the records of missing or corrupt tier segments instead of failing")
+            description = "skip missing or corrupt tier segments, and unreadable states that may have erasures")
     private boolean skipDamaged;
 
     @Option(
@@ -188,7 +189,8 @@ final class BackupRestore implements Callable<Integer> {
                 TargetAccess.check(client, access, "add --without-access");
             }
             var target = new TargetCluster(client, options, job(manifest), report::note);
-            target.attachWith(attachments(source, client));
+            var erasures = LaterErasures.find(source, manifest, client, skipDamaged, terminal::note);
+            target.attachWith(attachments(source, erasures, client));
             target.blockProducers();
             reportUnusedQueues(whole, manifest, report);
             source.omissions(topics::has).forEach(report::note);
@@ -196,7 +198,8 @@ final class BackupRestore implements Callable<Integer> {
                     options.withSchemas() ? TargetSchemas.forRestore(client.schemas(), topics, prefix, report) : null;
             var numbers = new RestoredNumbers(source, prefix, numbering);
             numbers.skipSchemas(schemas);
-            var selection = new Restore.Selection(manifest, options.withGroups() && deletedSince == null, schemas);
+            var selection =
+                    new Restore.Selection(manifest, options.withGroups() && deletedSince == null, schemas, erasures);
             boolean complete;
             int attached;
             try (Progress progress = terminal.progress("restore", source.bytes(manifest))) {
@@ -293,7 +296,7 @@ final class BackupRestore implements Callable<Integer> {
         }
     }
 
-    private Attachments attachments(RestoreSource source, ThalwegClient client) {
+    private Attachments attachments(RestoreSource source, LaterErasures erasures, ThalwegClient client) {
         Attachments.Mode mode = Attachments.Mode.NEVER;
         if (attach) {
             mode = Attachments.Mode.ALWAYS;
@@ -303,6 +306,7 @@ final class BackupRestore implements Callable<Integer> {
         StoreLocation at = store.location();
         return new Attachments(
                 source,
+                erasures,
                 () -> new TierLocation(at.place(), at.endpoint(), at.region(), envPrefix),
                 mode,
                 client,
