@@ -159,6 +159,31 @@ final class KeyIndexIT {
                 .isEqualTo(replicas.get(2));
     }
 
+    @Test
+    void shouldAnswerManyKeysInOneCallUpToTheLimitOfBytes() {
+        cluster.startOrClose();
+        new RawClient(cluster.channel(1)).createTopic(TOPIC, 3, 1, Map.of("key.index", "true"));
+        List<String> names = IntStream.range(0, KEYS).mapToObj(i -> "key-" + i).toList();
+        names.forEach(key -> create(1, key));
+        String large = "x".repeat(100_000);
+        create(1, large);
+        var request = LatestRequest.newBuilder().setTopic(TOPIC).setKey(ByteString.copyFromUtf8("key-7"));
+        names.forEach(key -> request.addMoreKeys(ByteString.copyFromUtf8(key)));
+        Stream.of("absent", large, large, large, "key-0")
+                .forEach(key -> request.addMoreKeys(ByteString.copyFromUtf8(key)));
+
+        LatestResponse found = keys(1).latest(request.build());
+
+        assertThat(found.getRecord()).isEqualTo(latest(1, "key-7").getRecord());
+        assertThat(found.getMoreResultsCount()).as("two large records fit").isEqualTo(KEYS + 3);
+        assertThat(found.getMoreResults(KEYS).hasRecord()).isFalse();
+        for (int i = 0; i < KEYS; i++) {
+            LatestResponse single = latest(1, names.get(i));
+            assertThat(found.getMoreResults(i).getRecord()).isEqualTo(single.getRecord());
+            assertThat(found.getMoreResults(i).getPartition()).isEqualTo(single.getPartition());
+        }
+    }
+
     private KeyServiceGrpc.KeyServiceBlockingStub keys(int broker) {
         return KeyServiceGrpc.newBlockingStub(cluster.channel(broker)).withDeadlineAfter(1, TimeUnit.MINUTES);
     }

@@ -17,8 +17,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The producer ids and sequences of conditional appends. Each append has two records. */
+/** The producer ids and sequences of conditional appends, and the calls of reads. Each append has two records. */
 @Timeout(60)
 final class KeyAppendRetryTest {
     private final FakeCluster cluster;
@@ -102,6 +104,19 @@ final class KeyAppendRetryTest {
         assertThat(waiting.get().outcomeUnknown()).isTrue();
         append();
         assertThat(broker.attempts()).containsExactly("0/0", "1/0", "1/2");
+    }
+
+    /** A broker of 0.6.0 answers one key. */
+    @ParameterizedTest
+    @CsvSource({"4, 1", "2, 3", "1, 4"})
+    void shouldReadKeysInOneCallAndTheUnansweredOnesSingly(int answered, int calls) {
+        broker.answerReads(answered);
+
+        var found = keys.latestAll(List.of("c", "absent", "a", "b"));
+
+        assertThat(found.keySet()).containsExactly("c", "a", "b");
+        found.forEach((key, record) -> assertThat(record.value()).isEqualTo(key));
+        assertThat(broker.reads()).startsWith(4).hasSize(calls);
     }
 
     @Test

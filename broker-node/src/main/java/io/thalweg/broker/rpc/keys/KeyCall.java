@@ -55,6 +55,10 @@ record KeyCall(String topic, ByteString topicId, ByteString key, PeerKeyRequest 
 
     void validate() throws RejectedException {
         require(!topic.isEmpty(), "topic is not set.");
+        LatestRequest latest = request.getLatest();
+        require(
+                latest.getMoreKeysCount() <= (latest.hasVersionBelow() ? 0 : MAX_RECORDS),
+                "more_keys takes at most " + MAX_RECORDS + " keys, and none with version_below. Use several calls.");
         HistoryRequest history = request.getHistory();
         require(history.getFromOffset() >= 0, "from_offset must not be negative.");
         require(

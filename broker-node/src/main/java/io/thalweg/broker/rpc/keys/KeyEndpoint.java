@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.keys;
 
+import io.grpc.Deadline;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.rpc.CallDeadline;
@@ -26,6 +27,9 @@ import io.thalweg.proto.v1.LatestRequest;
 import io.thalweg.proto.v1.LatestResponse;
 import io.thalweg.proto.v1.PeerKeyResponse;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
@@ -111,7 +115,9 @@ public final class KeyEndpoint extends KeyServiceGrpc.KeyServiceImplBase {
                 fail(e.failure());
                 return;
             }
-            router.send(call, patienceNanos, client::isCancelled).whenComplete((response, problem) -> {
+            boolean single = call.request().getLatest().getMoreKeysCount() == 0;
+            var outcome = single ? send(call, patienceNanos) : sendWithMoreKeys(patienceNanos);
+            outcome.whenComplete((response, problem) -> {
                 if (problem != null) {
                     fail(Replies.failure(problem));
                 } else {
@@ -120,8 +126,32 @@ public final class KeyEndpoint extends KeyServiceGrpc.KeyServiceImplBase {
             });
         }
 
+        private CompletableFuture<PeerKeyResponse> send(KeyCall one, long patienceNanos) {
+            return router.send(one, patienceNanos, client::isCancelled).thenApply(response -> {
+                reads.charge(response.getReadBytes());
+                return response;
+            });
+        }
+
+        /** Only the first key is retried, and only its failure fails the call. */
+        private CompletableFuture<PeerKeyResponse> sendWithMoreKeys(long patienceNanos) {
+            LatestRequest request = call.request().getLatest();
+            Deadline lastWave = Deadline.after(patienceNanos / 4, TimeUnit.NANOSECONDS);
+            BooleanSupplier mayContinue = () -> !lastWave.isExpired() && reads.waitNanos() == 0;
+            return send(call, patienceNanos).thenCompose(first -> {
+                if (!first.hasLatest()) {
+                    return CompletableFuture.completedFuture(first);
+                }
+                var more = new MoreKeys(request, first.getLatest(), next -> send(next, 0), mayContinue);
+                int bytes = call.bytes() + MoreKeys.MAX_RESPONSE_BYTES;
+                return router.holding(bytes, () -> more.read(request.getMoreKeysList()))
+                        .thenApply(all -> first.toBuilder().setLatest(all).build())
+                        .thenApply(all -> responses.hasRoomFor(all.getSerializedSize()) ? all : first)
+                        .exceptionally(_ -> first);
+            });
+        }
+
         private void respond(PeerKeyResponse response) {
-            reads.charge(response.getReadBytes());
             try {
                 // The ACLs may have changed while a watch waited.
                 if (KeyWatches.waits(call.request())) {

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Takes a client's call to the leader of its key's partition. It tries again while the leadership changes, but an
@@ -65,6 +66,11 @@ public final class KeyRouter {
                                                 && !abandoned.getAsBoolean()
                                                 && call.isValidIn(view.image()),
                                         leftNanos -> attempt(call, leftNanos, abandoned))));
+    }
+
+    /** Runs work that holds this much memory, or fails with {@code OVERLOADED}. */
+    <T> CompletableFuture<T> holding(int bytes, Supplier<CompletableFuture<T>> work) {
+        return memory.during(bytes, work);
     }
 
     private CompletableFuture<PeerKeyResponse> attempt(KeyCall call, long leftNanos, BooleanSupplier abandoned) {

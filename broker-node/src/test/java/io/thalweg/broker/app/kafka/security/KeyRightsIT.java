@@ -118,6 +118,16 @@ final class KeyRightsIT {
     }
 
     @Test
+    void shouldRequireReadForMoreKeys() {
+        var request = LatestRequest.newBuilder().setTopic(TOPIC).setKey(KEY).addMoreKeys(KEY);
+        var denied = KeyServiceGrpc.newBlockingStub(brokers.channel(1, user("many-denied", "WRITE")));
+        var allowed = KeyServiceGrpc.newBlockingStub(brokers.channel(1, user("many-allowed", "READ")));
+
+        assertThat(outcome(() -> denied.latest(request.build()))).startsWith("PERMISSION_DENIED");
+        assertThat(allowed.latest(request.build()).getMoreResultsCount()).isEqualTo(1);
+    }
+
+    @Test
     void shouldNotRevealToAWriterWhetherAKeyExists() {
         RecordsHttp http = http(1, user("writer", "WRITE"));
 

@@ -30,6 +30,7 @@ import io.thalweg.proto.v1.KeyServiceGrpc;
 import io.thalweg.proto.v1.LatestRequest;
 import io.thalweg.proto.v1.LatestResponse;
 import io.thalweg.proto.v1.RecordHeader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -57,16 +58,30 @@ record GrpcKeyCalls(
     }
 
     @Override
-    public CompletableFuture<Optional<ConsumerRecord<byte[], byte[]>>> latest(
-            BrokerAddress broker, String topic, UUID topicId, byte[] key) {
-        LatestRequest request = latestRequest(topic, topicId, key).build();
-        return UnaryCall.<LatestResponse, Optional<ConsumerRecord<byte[], byte[]>>>start(
-                answer -> stub(broker).latest(request, answer), found -> {
-                    requireTransactions(reader == null || found.getReaderApplied());
-                    return found.hasRecord()
-                            ? Optional.of(toRecord(topic, found.getPartition(), key, found.getRecord()))
-                            : Optional.empty();
-                });
+    public CompletableFuture<List<Optional<ConsumerRecord<byte[], byte[]>>>> latest(
+            BrokerAddress broker, String topic, UUID topicId, List<byte[]> keys) {
+        LatestRequest.Builder request = latestRequest(topic, topicId, keys.getFirst());
+        keys.subList(1, keys.size()).forEach(key -> request.addMoreKeys(wrap(key)));
+        return UnaryCall.<LatestResponse, List<Optional<ConsumerRecord<byte[], byte[]>>>>start(
+                answer -> stub(broker).latest(request.build(), answer), found -> toRecords(topic, keys, found));
+    }
+
+    private List<Optional<ConsumerRecord<byte[], byte[]>>> toRecords(
+            String topic, List<byte[]> keys, LatestResponse found) {
+        requireTransactions(reader == null || found.getReaderApplied());
+        List<Optional<ConsumerRecord<byte[], byte[]>>> records = new ArrayList<>(keys.size());
+        records.add(
+                found.hasRecord()
+                        ? Optional.of(toRecord(topic, found.getPartition(), keys.getFirst(), found.getRecord()))
+                        : Optional.empty());
+        for (LatestResponse.Result more : found.getMoreResultsList()) {
+            byte[] key = keys.get(records.size());
+            records.add(
+                    more.hasRecord()
+                            ? Optional.of(toRecord(topic, more.getPartition(), key, more.getRecord()))
+                            : Optional.empty());
+        }
+        return records;
     }
 
     @Override

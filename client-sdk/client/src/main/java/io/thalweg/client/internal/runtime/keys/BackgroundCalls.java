@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 final class BackgroundCalls {
     static final Executor THREADS =
             task -> Thread.ofVirtual().name("thalweg-keys").start(task);
-    private static final int PARALLEL_READS = 64;
+    static final int PARALLEL_READS = 64;
 
     /** Each running append needs a producer id of its own. */
     private final Semaphore permits = new Semaphore(AppendIds.MAX_IDLE, true);
@@ -34,12 +34,12 @@ final class BackgroundCalls {
     }
 
     /** Returns the results in the order of the arguments. The first failure ends the reads. */
-    static <A, T> List<T> readAll(List<A> arguments, Function<A, T> read) {
+    static <A, T> List<T> readAll(List<A> arguments, int parallel, Function<A, T> read) {
         List<CompletableFuture<T>> calls = new ArrayList<>();
         List<T> results = new ArrayList<>();
         try {
             while (results.size() < arguments.size()) {
-                while (calls.size() < Math.min(arguments.size(), results.size() + PARALLEL_READS)) {
+                while (calls.size() < Math.min(arguments.size(), results.size() + parallel)) {
                     A argument = arguments.get(calls.size());
                     calls.add(CompletableFuture.supplyAsync(() -> read.apply(argument), THREADS));
                 }

@@ -9,8 +9,10 @@ import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.keys.ErasureStatus;
 import io.thalweg.client.api.keys.Expected;
 import io.thalweg.client.api.keys.KeyEntry;
+import io.thalweg.client.api.producer.Partitioner;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.internal.batching.Interrupts;
+import io.thalweg.client.internal.routing.TopicRoute;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.port.KeyCalls;
@@ -18,6 +20,9 @@ import io.thalweg.client.internal.runtime.port.KeyPage;
 import io.thalweg.client.internal.runtime.port.KeyVersion;
 import io.thalweg.client.internal.runtime.port.PageQuery;
 import io.thalweg.client.internal.runtime.port.ProducerIdentity;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +44,12 @@ import org.jspecify.annotations.Nullable;
  * attempt could be stored later, and the id's next append would pass for its duplicate and be lost.
  */
 public final class ClusterKeys implements RawKeys {
+    private static final int MAX_GROUP_KEYS = 128;
+    /** Half of the largest request on a call stream. */
+    private static final int MAX_GROUP_BYTES = 32 << 10;
+    /** A broker looks up several keys of each group at a time. */
+    private static final int PARALLEL_GROUPS = 8;
+
     private final ClientCore core;
     private final KeyCalls calls;
     private final AppendIds ids;
@@ -108,10 +119,66 @@ public final class ClusterKeys implements RawKeys {
 
     @Override
     public Optional<ConsumerRecord<byte[], byte[]>> latest(String topic, byte[] key) {
-        KeyRoute route = KeyRoute.forRead(core, topic, key, null);
+        return latestOfFirst(topic, List.of(key)).getFirst();
+    }
+
+    /** The keys that the call of their group leaves unanswered are read singly, which also reports their failures. */
+    @Override
+    public List<Optional<ConsumerRecord<byte[], byte[]>>> latestAll(String topic, List<byte[]> keys) {
+        List<List<Integer>> groups = groupByLeader(topic, keys);
+        var answers = BackgroundCalls.readAll(
+                groups,
+                PARALLEL_GROUPS,
+                group -> latestOfFirst(topic, group.stream().map(keys::get).toList()));
+        List<Optional<ConsumerRecord<byte[], byte[]>>> found =
+                new ArrayList<>(Collections.nCopies(keys.size(), Optional.empty()));
+        List<Integer> rest = new ArrayList<>();
+        for (int i = 0; i < groups.size(); i++) {
+            var indexes = groups.get(i).iterator();
+            answers.get(i).forEach(answer -> found.set(indexes.next(), answer));
+            indexes.forEachRemaining(rest::add);
+        }
+        var singles = RawKeys.super.latestAll(topic, rest.stream().map(keys::get).toList());
+        for (int i = 0; i < rest.size(); i++) {
+            found.set(rest.get(i), singles.get(i));
+        }
+        return found;
+    }
+
+    /** Returns the indexes of the keys of each call. Brokers forward, so missing or stale metadata only costs time. */
+    private List<List<Integer>> groupByLeader(String topic, List<byte[]> keys) {
+        TopicRoute known = core.watch().view().topic(topic);
+        List<List<Integer>> groups = new ArrayList<>();
+        Map<Integer, List<Integer>> open = new HashMap<>();
+        Map<Integer, Integer> bytes = new HashMap<>();
+        for (int i = 0; i < keys.size(); i++) {
+            byte[] key = keys.get(i);
+            int leader = known == null ? 0 : leaderOf(known, key);
+            List<Integer> group = open.get(leader);
+            int total = bytes.merge(leader, key.length, Integer::sum);
+            if (group == null || group.size() == MAX_GROUP_KEYS || total > MAX_GROUP_BYTES) {
+                group = new ArrayList<>();
+                groups.add(group);
+                open.put(leader, group);
+                bytes.put(leader, key.length);
+            }
+            group.add(i);
+        }
+        return groups;
+    }
+
+    private static int leaderOf(TopicRoute topic, byte[] key) {
+        var partitions = topic.partitions();
+        int index = Partitioner.murmur2().partition(topic.name(), key, partitions.size());
+        return partitions.get(index).leader();
+    }
+
+    /** Makes one call, and returns the results of the first keys: at least one. */
+    private List<Optional<ConsumerRecord<byte[], byte[]>>> latestOfFirst(String topic, List<byte[]> keys) {
+        KeyRoute route = KeyRoute.forRead(core, topic, keys.getFirst(), null);
         var found = read(
                 core.call(
-                        route, broker -> calls.latest(broker, topic, route.log().topicId(), key)),
+                        route, broker -> calls.latest(broker, topic, route.log().topicId(), keys)),
                 "the record of a key");
         topicIds.put(topic, route.log().topicId());
         return found;

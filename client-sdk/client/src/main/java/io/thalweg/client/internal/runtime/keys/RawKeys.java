@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 public interface RawKeys {
     Optional<ConsumerRecord<byte[], byte[]>> latest(String topic, byte[] key);
 
+    /** Returns the results in the order of the keys. */
+    default List<Optional<ConsumerRecord<byte[], byte[]>>> latestAll(String topic, List<byte[]> keys) {
+        return BackgroundCalls.readAll(keys, BackgroundCalls.PARALLEL_READS, key -> latest(topic, key));
+    }
+
     /** Reads one page. It may wait less than the query permits. */
     KeyPage history(String topic, byte[] key, PageQuery query);
 

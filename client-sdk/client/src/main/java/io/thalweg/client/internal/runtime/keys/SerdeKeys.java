@@ -135,8 +135,7 @@ public final class SerdeKeys<K, V> implements Keys<K, V> {
         List<byte[]> bytes = distinct.stream().map(this::serializeKey).toList();
         RawKeys calls = calls();
         return interceptors.keyRead("latestAll", topic, () -> {
-            var found = BackgroundCalls.readAll(bytes, key -> calls.latest(topic, key))
-                    .iterator();
+            var found = calls.latestAll(topic, bytes).iterator();
             Map<K, ConsumerRecord<K, V>> records = new LinkedHashMap<>();
             distinct.forEach(key -> found.next().ifPresent(record -> records.put(key, receive(key, record))));
             return records;

@@ -35,9 +35,9 @@ public interface KeyCalls {
     CompletableFuture<KeyVersion> version(
             BrokerAddress broker, String topic, UUID topicId, byte[] key, long below, boolean mustBeNew);
 
-    /** Fails unless the topic has this id. */
-    CompletableFuture<Optional<ConsumerRecord<byte[], byte[]>>> latest(
-            BrokerAddress broker, String topic, UUID topicId, byte[] key);
+    /** Returns the results of the first keys, and at least one. Fails unless the topic has this id. */
+    CompletableFuture<List<Optional<ConsumerRecord<byte[], byte[]>>>> latest(
+            BrokerAddress broker, String topic, UUID topicId, List<byte[]> keys);
 
     CompletableFuture<KeyPage> history(BrokerAddress broker, String topic, byte[] key, PageQuery query);
 

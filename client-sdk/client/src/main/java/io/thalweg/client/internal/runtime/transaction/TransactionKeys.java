@@ -105,6 +105,11 @@ final class TransactionKeys extends KeyScope {
         }
 
         @Override
+        public List<Optional<ConsumerRecord<byte[], byte[]>>> latestAll(String topic, List<byte[]> keys) {
+            return reader(topic).latestAll(topic, keys);
+        }
+
+        @Override
         public KeyPage history(String topic, byte[] key, PageQuery query) {
             return reader(topic).history(topic, key, query);
         }
