@@ -3,6 +3,7 @@ package io.thalweg.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.grpc.Context;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.KeyConflictException;
 import io.thalweg.client.api.ThalwegException;
@@ -117,6 +118,18 @@ final class KeyAppendRetryTest {
         assertThat(found.keySet()).containsExactly("c", "a", "b");
         found.forEach((key, record) -> assertThat(record.value()).isEqualTo(key));
         assertThat(broker.reads()).startsWith(4).hasSize(calls);
+    }
+
+    @Test
+    void shouldIgnoreTheGrpcContextOfTheCaller() {
+        Context.CancellableContext cancelled = Context.current().withCancellation();
+        cancelled.cancel(null);
+
+        for (int i = 0; i < 6; i++) {
+            cancelled.run(this::append);
+        }
+
+        assertThat(broker.soleAttempts()).hasSize(6).containsOnly(true);
     }
 
     @Test

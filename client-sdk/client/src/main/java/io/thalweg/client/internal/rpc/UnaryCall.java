@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.rpc;
 
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -18,7 +19,8 @@ final class UnaryCall<A, T> implements StreamObserver<A> {
     static <A, T> CompletableFuture<T> start(Consumer<StreamObserver<A>> call, Function<A, T> mapping) {
         UnaryCall<A, T> observer = new UnaryCall<>(mapping);
         try {
-            call.accept(observer);
+            // On an application's thread, the call must not inherit a gRPC server's deadline or cancellation.
+            Context.ROOT.run(() -> call.accept(observer));
         } catch (RuntimeException e) {
             observer.onError(e);
         }

@@ -142,6 +142,9 @@ public final class ClusterWatch {
     /** Watches a topic from now on, from metadata of at least this index. */
     public void watch(String topic, long atLeastIndex) {
         Objects.requireNonNull(topic, "the name of a topic must not be null");
+        if (loop.tryInline(() -> watched.contains(topic) && atLeastIndex <= view.index(), () -> {})) {
+            return;
+        }
         loop.execute(() -> {
             boolean news = watched.add(topic);
             if ((news || atLeastIndex > view.index()) && attempt != null) {

@@ -68,6 +68,14 @@ public final class RetriedCall<T> {
         @Nullable
         BrokerAddress target();
 
+        /**
+         * Whether the first attempt may run on the calling thread if the loop is idle, which saves waking the loop. It
+         * can then overtake an earlier call.
+         */
+        default boolean mayStartInline() {
+            return false;
+        }
+
         /** An attempt failed; true if the next one should follow at once, because it will go to a better place. */
         default boolean learn(BrokerError error) {
             return false;
@@ -93,7 +101,9 @@ public final class RetriedCall<T> {
             Effect effect,
             Function<BrokerAddress, CompletableFuture<T>> attempt) {
         RetriedCall<T> call = new RetriedCall<>(loop, clocks, timeoutMillis, route, effect, attempt);
-        call.soon(call::attempt);
+        if (!loop.tryInline(route::mayStartInline, call.guarded(call::attempt))) {
+            call.soon(call::attempt);
+        }
         return call;
     }
 
@@ -114,22 +124,25 @@ public final class RetriedCall<T> {
                         : ThalwegException.of(ErrorReason.CLOSED, "the client was closed"));
     }
 
-    /** Whatever goes wrong in a step ends the call: somebody waits for it. */
     private void soon(Runnable step) {
         later(0, step);
     }
 
     private void later(long millis, Runnable step) {
-        boolean accepted = loop.after(millis, () -> {
+        if (!loop.after(millis, guarded(step))) {
+            close();
+        }
+    }
+
+    /** Whatever goes wrong in a step ends the call: somebody waits for it. */
+    private Runnable guarded(Runnable step) {
+        return () -> {
             try {
                 step.run();
             } catch (RuntimeException | Error e) {
                 fail(ThalwegException.from(e));
             }
-        });
-        if (!accepted) {
-            close();
-        }
+        };
     }
 
     private void attempt() {

@@ -21,6 +21,11 @@ record UnlessLockedOut(ClusterWatch watch, RetriedCall.Route route) implements R
     }
 
     @Override
+    public boolean mayStartInline() {
+        return route.mayStartInline();
+    }
+
+    @Override
     public boolean learn(BrokerError error) {
         return route.learn(error);
     }

@@ -67,6 +67,12 @@ final class KeyRoute implements RetriedCall.Route {
         return leader.target();
     }
 
+    /** Concurrent calls by key have no order. */
+    @Override
+    public boolean mayStartInline() {
+        return core.watch().view().topic(topic) != null;
+    }
+
     @Override
     public boolean learn(BrokerError error) {
         // The key's former partition has no attempt, and will store none.
