@@ -2,12 +2,6 @@ package io.thalweg.cli.backup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.thalweg.broker.record.BatchSeed;
-import io.thalweg.broker.record.ErasureMarks;
-import io.thalweg.broker.record.KafkaBatchBuilder;
-import io.thalweg.broker.record.MalformedBatchException;
-import io.thalweg.broker.record.RecordBatch;
-import io.thalweg.broker.record.RecordWalk;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.SourceCluster;
@@ -26,7 +20,6 @@ import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.SourceBatch;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.objectstore.ObjectStoreException;
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -48,17 +41,6 @@ public final class LaterErasures {
     /** It contains no batch, so a read passes every open transaction. */
     private static final ClusterCut EMPTY_CUT = new ClusterCut(0, Map.of(), Map.of(), Map.of(), Map.of());
 
-    /** The epoch counts first, because a forced recovery uses offsets again. */
-    private record Mark(long leaderEpoch, long offset) {
-        boolean follows(long otherEpoch, long otherOffset) {
-            return leaderEpoch == otherEpoch ? offset > otherOffset : leaderEpoch > otherEpoch;
-        }
-
-        Mark orLater(Mark other) {
-            return other.follows(leaderEpoch, offset) ? other : this;
-        }
-    }
-
     private final Backups backups;
     private final Copying copying;
     private final boolean skipDamaged;
@@ -68,8 +50,7 @@ public final class LaterErasures {
     /** Has exactly the restored logs. */
     private final Map<LogName, Long> readTo = new ConcurrentHashMap<>();
 
-    /** The newest mark of each key. */
-    private final Map<LogName, Map<ByteBuffer, Mark>> erased = new ConcurrentHashMap<>();
+    private final Map<LogName, ErasureFilter> filters = new ConcurrentHashMap<>();
 
     private LaterErasures(
             Backups backups, Manifest restored, Copying copying, boolean skipDamaged, Consumer<String> notes) {
@@ -218,70 +199,23 @@ public final class LaterErasures {
     }
 
     private void collect(LogName log, long from, List<StoredBatch> batches) {
-        for (StoredBatch batch : batches) {
-            boolean wanted =
-                    batch.offset() >= from && RecordBatch.wrap(batch.bytes()).isErasure();
-            ByteBuffer key = wanted ? ErasureMarks.keyOf(RecordBatch.wrap(ByteBuffer.wrap(copy(batch.bytes())))) : null;
-            if (key != null) {
-                erased.computeIfAbsent(log, _ -> new ConcurrentHashMap<>())
-                        .merge(key, new Mark(batch.leaderEpoch(), batch.offset()), Mark::orLater);
-            }
-        }
+        batches.stream().filter(batch -> batch.offset() >= from).forEach(filterOf(log)::addMark);
+    }
+
+    private ErasureFilter filterOf(LogName log) {
+        return filters.computeIfAbsent(log, ErasureFilter::new);
     }
 
     /** The number of erased keys. */
     long countIn(TopicShape topic) {
         return topic.logs().stream()
-                .flatMap(log -> erased.getOrDefault(log, Map.of()).keySet().stream())
+                .flatMap(log -> filterOf(log).keys())
                 .distinct()
                 .count();
     }
 
     /** Returns the batches without the erased records. The other records keep their offsets. */
     List<StoredBatch> filter(Manifest.Log log, List<StoredBatch> batches) {
-        Map<ByteBuffer, Mark> keys = erased.get(log.name());
-        return keys == null
-                ? batches
-                : batches.stream()
-                        .map(batch -> batch.control() ? batch : without(keys, log.name(), log.tieredFrom(), batch))
-                        .toList();
-    }
-
-    /** As in a broker, a mark stays, and so does a batch that cannot be decoded. */
-    private StoredBatch without(Map<ByteBuffer, Mark> keys, LogName log, long logStart, StoredBatch stored) {
-        RecordBatch batch = RecordBatch.wrap(ByteBuffer.wrap(copy(stored.bytes())));
-        if (batch.isErasure()) {
-            return stored;
-        }
-        var seed = new BatchSeed(
-                log.topicId().getMostSignificantBits(),
-                log.topicId().getLeastSignificantBits(),
-                log.partition().partition());
-        KafkaBatchBuilder kept = null;
-        try (RecordWalk walk = RecordWalk.of(batch)) {
-            while (walk.next()) {
-                ByteBuffer key = walk.key();
-                Mark mark = key == null ? null : keys.get(key);
-                // The target rejects a batch whose records are all below the log start.
-                if (walk.offset() >= logStart && (mark == null || !mark.follows(stored.leaderEpoch(), walk.offset()))) {
-                    kept = (kept == null ? KafkaBatchBuilder.inPlaceOf(batch, seed, walk.offset()) : kept).add(walk);
-                }
-            }
-        } catch (MalformedBatchException e) {
-            return stored;
-        }
-        if (kept == null) {
-            return LogCut.gap(stored.offset(), stored.nextOffset());
-        }
-        return kept.recordCount() == batch.recordCount()
-                ? stored
-                : copying.split(log, copy(kept.build(batch.lastOffset()).bytes()))
-                        .getFirst();
-    }
-
-    private static byte[] copy(ByteBuffer buffer) {
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.get(buffer.position(), bytes);
-        return bytes;
+        return filterOf(log.name()).filter(log.tieredFrom(), batches);
     }
 }
