@@ -91,6 +91,27 @@ final class KeyErasureCopyIT {
         }
     }
 
+    @Test
+    void shouldCopyALogThatStartsAmongTheErasedLastRecordsOfABatch(@TempDir Path folder) throws IOException {
+        Path store = folder.resolve("store");
+        try (var source = CopiedCluster.open(folder.resolve("source"), Map.of());
+                var standby = CopiedCluster.open(folder.resolve("standby"), Map.of())) {
+            source.run("topic create people --partitions 1 --config key.index=true")
+                    .ended(0);
+            produce(source, "bob=1\nbob=2\nann=secret\nann=secret too\n");
+            produce(source, "bob=3\n");
+            awaitRemoval(source, source.run("erase people ann --yes").json().get("offset").asLong());
+            source.run("topic trim people --before 3 --now --yes").ended(0);
+
+            source.run("backup create", store).ended(0);
+            source.run("backup restore --without-groups --prefix restored-", store).ended(0);
+            mirror(source, standby);
+
+            assertThat(source.records("restored-people", 0)).containsOnlyKeys(4L, 5L);
+            assertThat(standby.records("people", 0)).containsOnlyKeys(4L, 5L);
+        }
+    }
+
     /** The backup has the key in another partition, and nothing in its own. */
     private static void checkBackupFromBeforeTheIndex(CopiedCluster source, Path store) {
         source.run("topic create late --partitions 2").ended(0);

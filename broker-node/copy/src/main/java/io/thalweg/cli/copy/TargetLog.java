@@ -1,5 +1,8 @@
 package io.thalweg.cli.copy;
 
+import io.thalweg.broker.record.MalformedBatchException;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordWalk;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.ListedOffset;
@@ -7,6 +10,7 @@ import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.OffsetRun;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,9 +185,7 @@ public final class TargetLog {
     public void write(List<StoredBatch> batches) {
         if (!batches.isEmpty()) {
             long end = batches.get(batches.size() - 1).nextOffset();
-            // A trim may have left the source's start inside a batch.
-            List<StoredBatch> kept =
-                    batches.stream().map(batch -> batch.from(sourceStart)).toList();
+            List<StoredBatch> kept = batches.stream().map(this::fromSourceStart).toList();
             // Kafka clients see the end of the log after a final gap with an append time, so the copy needs one too.
             kept.stream()
                     .filter(batch -> !batch.control() || isTimedGap(batch))
@@ -192,6 +194,30 @@ public final class TargetLog {
                     .ifPresent(gap -> fill(kept, gap.nextOffset(), gap.appendTime()));
             fill(kept, end, 0);
             state = state.doneTo(end);
+        }
+    }
+
+    /** A trim may have left the source's start inside a batch, and an erasure may have removed the records after it. */
+    private StoredBatch fromSourceStart(StoredBatch batch) {
+        StoredBatch rest = batch.from(sourceStart);
+        boolean sparse = !batch.control() && batch.records() < batch.count();
+        return sparse && rest.offset() > batch.offset() && !hasRecordFrom(batch, sourceStart)
+                ? LogCut.gap(sourceStart, batch.nextOffset())
+                : rest;
+    }
+
+    /** A batch that cannot be decoded counts as having one, so that it is copied. */
+    private static boolean hasRecordFrom(StoredBatch batch, long offset) {
+        ByteBuffer bytes = ByteBuffer.allocate(batch.length()).put(batch.bytes()).flip();
+        try (RecordWalk walk = RecordWalk.of(RecordBatch.wrap(bytes))) {
+            while (walk.next()) {
+                if (walk.offset() >= offset) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (MalformedBatchException _) {
+            return true;
         }
     }
 
