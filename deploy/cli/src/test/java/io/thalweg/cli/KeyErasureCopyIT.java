@@ -100,11 +100,14 @@ final class KeyErasureCopyIT {
                     .ended(0);
             produce(source, "bob=1\nbob=2\nann=secret\nann=secret too\n");
             produce(source, "bob=3\n");
-            awaitRemoval(source, source.run("erase people ann --yes").json().get("offset").asLong());
+            awaitRemoval(
+                    source,
+                    source.run("erase people ann --yes").json().get("offset").asLong());
             source.run("topic trim people --before 3 --now --yes").ended(0);
 
             source.run("backup create", store).ended(0);
-            source.run("backup restore --without-groups --prefix restored-", store).ended(0);
+            source.run("backup restore --without-groups --prefix restored-", store)
+                    .ended(0);
             mirror(source, standby);
 
             assertThat(source.records("restored-people", 0)).containsOnlyKeys(4L, 5L);

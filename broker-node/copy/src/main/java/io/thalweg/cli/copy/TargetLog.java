@@ -208,7 +208,8 @@ public final class TargetLog {
 
     /** A batch that cannot be decoded counts as having one, so that it is copied. */
     private static boolean hasRecordFrom(StoredBatch batch, long offset) {
-        ByteBuffer bytes = ByteBuffer.allocate(batch.length()).put(batch.bytes()).flip();
+        ByteBuffer bytes =
+                ByteBuffer.allocate(batch.length()).put(batch.bytes()).flip();
         try (RecordWalk walk = RecordWalk.of(RecordBatch.wrap(bytes))) {
             while (walk.next()) {
                 if (walk.offset() >= offset) {

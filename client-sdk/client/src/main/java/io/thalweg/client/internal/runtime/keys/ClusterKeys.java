@@ -138,7 +138,8 @@ public final class ClusterKeys implements RawKeys {
             answers.get(i).forEach(answer -> found.set(indexes.next(), answer));
             indexes.forEachRemaining(rest::add);
         }
-        var singles = RawKeys.super.latestAll(topic, rest.stream().map(keys::get).toList());
+        var singles =
+                RawKeys.super.latestAll(topic, rest.stream().map(keys::get).toList());
         for (int i = 0; i < rest.size(); i++) {
             found.set(rest.get(i), singles.get(i));
         }
