@@ -13,9 +13,11 @@ public final class Regression {
             "produce-100b-12p",
             "large-1kb-12p",
             "keys-1kb-1000p",
+            "consume-hot-1kb",
             "key-lookup-hot",
             "key-lookup-page-cache",
             "key-append",
+            "key-append-os",
             "node-send-large",
             "node-send-bulk-large",
             "node-consume-large",
@@ -32,7 +34,7 @@ public final class Regression {
             "send-beside-16");
 
     /** The latest release lacks these features, so they only have to succeed. */
-    public static final List<String> UNRELEASED = List.of("key-lookup-100", "key-append-async", "topic-copy-large");
+    public static final List<String> UNRELEASED = List.of("key-lookup-100-hot", "key-lookup-100", "key-append-async", "topic-copy-large");
 
     /** Single measurements on a shared machine differ by half, so only a factor of two counts as a regression. */
     private static final double MAX_FACTOR = 2;
@@ -72,7 +74,7 @@ public final class Regression {
         return switch (scenario.substring(0, scenario.indexOf('-'))) {
             case "node", "command", "mirror" -> List.of(Metric.CPU_SECONDS_PER_GIGABYTE, Metric.PROGRAM_CPU);
             case "backup" -> List.of(Metric.CREATE_CPU, Metric.VERIFY_CPU, Metric.RESTORE_CPU);
-            case "send" -> List.of(Metric.ACK_P50);
+            case "send" -> List.of(Metric.ACK_P50, Metric.ACK_P99);
             default -> List.of(Metric.CPU_SECONDS_PER_GIGABYTE);
         };
     }
