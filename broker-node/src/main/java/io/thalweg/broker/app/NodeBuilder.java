@@ -328,7 +328,7 @@ final class NodeBuilder {
         runtime.remoteReads().spillTo(NodeTierCache.start(settings.node(), disk, threads, assembly, metrics));
         assembly.add("runtime", runtime, runtime::close);
         events.connect(runtime);
-        groups.connect(runtime.access());
+        groups.connect(runtime);
         return runtime;
     }
 

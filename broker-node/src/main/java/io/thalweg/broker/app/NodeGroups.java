@@ -8,6 +8,7 @@ import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.group.CoordinatorTopic;
 import io.thalweg.broker.rpc.group.GroupEndpoint;
 import io.thalweg.broker.rpc.transaction.TransactionEndpoint;
+import io.thalweg.broker.runtime.BrokerRuntime;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.TransactionPorts;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeGroups {
     private final ImageView view;
     private final GroupCoordinators coordinators;
-    private volatile @Nullable PartitionAccess partitions;
+    private volatile @Nullable BrokerRuntime runtime;
 
     NodeGroups(ImageView view, ProcessClock clock, @Nullable Duration offsetsRetention) {
         this.view = view;
@@ -46,8 +47,8 @@ final class NodeGroups {
     }
 
     /** The data plane exists; called before the first image arrives. */
-    void connect(PartitionAccess access) {
-        partitions = access;
+    void connect(BrokerRuntime started) {
+        runtime = started;
     }
 
     /** Enables transactions; called before the first image arrives. */
@@ -63,7 +64,11 @@ final class NodeGroups {
     }
 
     PartitionAccess partitions() {
-        return Objects.requireNonNull(partitions);
+        return runtime().access();
+    }
+
+    BrokerRuntime runtime() {
+        return Objects.requireNonNull(runtime);
     }
 
     /** The service for one listener. */

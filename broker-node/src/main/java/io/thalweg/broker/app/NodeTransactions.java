@@ -52,7 +52,14 @@ final class NodeTransactions implements AutoCloseable {
     void start(ProducerIds producerIds, ScheduledExecutorService timer, MetricsRegistry metrics) {
         TransactionLimits limits =
                 TransactionLimits.DEFAULT.withMaxTimeoutMillis(settings.node().transactionMaxTimeoutMillis());
-        groups.connect(new TransactionPorts(router, router, producerIds::next, clock.wallMillis(), limits));
+        groups.connect(new TransactionPorts(
+                router,
+                router,
+                producerIds::next,
+                clock.wallMillis(),
+                () -> groups.runtime().earliestMillis(),
+                () -> groups.runtime().latestMillis(),
+                limits));
         router.start(view, timer);
         groups.addMeters(metrics);
         metrics.bind(new TransactionMeters(groups.access().transactions()::figures, this::led, clock.wallMillis()));

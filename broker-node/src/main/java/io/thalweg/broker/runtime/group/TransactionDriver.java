@@ -161,6 +161,16 @@ final class TransactionDriver implements Shard, CoordinatorHost {
     }
 
     @Override
+    public long earliestMillis() {
+        return context.ports().earliestMillis().getAsLong();
+    }
+
+    @Override
+    public long latestMillis() {
+        return context.ports().latestMillis().getAsLong();
+    }
+
+    @Override
     public void submit(Decision decision) {
         term.submit(decision);
     }

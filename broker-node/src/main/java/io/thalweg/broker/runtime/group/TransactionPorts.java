@@ -14,18 +14,24 @@ import java.util.function.Supplier;
  * @param coordinators enlists a coordinator partition that receives offsets, also with this broker
  * @param producerIds returns a producer id that was never used; the future may fail
  * @param wallMillis milliseconds since the epoch
+ * @param earliestMillis the wall clock's time or, while that clock is in doubt, the earliest time that it can be
+ * @param latestMillis as {@code earliestMillis}, but the latest time that it can be
  */
 public record TransactionPorts(
         TransactionParticipants participants,
         TransactionCoordinators coordinators,
         Supplier<CompletableFuture<Long>> producerIds,
         LongSupplier wallMillis,
+        LongSupplier earliestMillis,
+        LongSupplier latestMillis,
         TransactionLimits limits) {
     /** For coordinators that serve only groups. */
     static final TransactionPorts NONE = new TransactionPorts(
             (participant, marker) -> CompletableFuture.completedFuture(false),
             TransactionCoordinators.NONE,
             () -> CompletableFuture.failedFuture(new IllegalStateException("no source of producer ids is connected")),
+            () -> 0,
+            () -> 0,
             () -> 0,
             TransactionLimits.DEFAULT);
 }

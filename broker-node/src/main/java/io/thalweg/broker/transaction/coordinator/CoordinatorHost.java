@@ -17,8 +17,14 @@ public interface CoordinatorHost {
     /** Milliseconds of a monotonic clock, for timeouts. */
     long steadyMillis();
 
-    /** Milliseconds since the epoch, for start times, the age of restored transactions, and the expiry of idle ids. */
+    /** Milliseconds since the epoch, for start times and the age of restored transactions. */
     long wallMillis();
+
+    /** It is this time or later, even if the wall clock is wrong. Idle ids expire by it. */
+    long earliestMillis();
+
+    /** It is this time or earlier, even if the wall clock is wrong. The last use of an id is stamped with it. */
+    long latestMillis();
 
     /**
      * Appends the rows behind those of all earlier decisions, and runs the effects of decisions in order. Without rows

@@ -176,7 +176,7 @@ final class Ledger {
 
     /** Gives an id its next transaction, and stores the id. */
     void advance(IdState state, TransactionRef next, DecisionDraft draft) {
-        ids.use(state, next, host.wallMillis());
+        ids.use(state, next, host.latestMillis());
         draft.store(state);
     }
 

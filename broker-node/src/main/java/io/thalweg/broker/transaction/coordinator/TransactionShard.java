@@ -183,7 +183,7 @@ public final class TransactionShard {
                 draft.then(() -> ledger.host.onTimedOut(state.id, timeoutMillis));
             }
         }
-        for (IdState state : ledger.ids.expired(ledger.host.wallMillis())) {
+        for (IdState state : ledger.ids.expired(ledger.host.earliestMillis())) {
             ledger.forget(state, draft);
         }
         submitIfChanged(draft);

@@ -120,6 +120,8 @@ final class BudgetedCoordinator {
                 TransactionPorts.NONE.coordinators(),
                 () -> CompletableFuture.completedFuture(ids.incrementAndGet()),
                 () -> 0,
+                () -> 0,
+                () -> 0,
                 TransactionLimits.DEFAULT));
         return created;
     }

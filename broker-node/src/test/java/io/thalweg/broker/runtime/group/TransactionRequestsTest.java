@@ -327,6 +327,8 @@ final class TransactionRequestsTest {
                 transactions::enlist,
                 () -> producerIds.get(),
                 () -> nowMillis,
+                () -> nowMillis,
+                () -> nowMillis,
                 TransactionLimits.DEFAULT));
         var partition = groups.hosted.host(COORDINATOR, log.reader(), mailbox::add, log);
         log.appliedBy(partition);

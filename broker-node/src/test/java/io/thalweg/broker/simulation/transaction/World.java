@@ -80,7 +80,8 @@ final class World {
     }
 
     TransactionPorts ports(LongSupplier wallMillis) {
-        return new TransactionPorts(this::writeMarker, this::enlist, this::producerId, wallMillis, limits);
+        return new TransactionPorts(
+                this::writeMarker, this::enlist, this::producerId, wallMillis, wallMillis, wallMillis, limits);
     }
 
     private CompletableFuture<Long> producerId() {

@@ -30,6 +30,9 @@ public final class ScriptedHost implements CoordinatorHost {
     final List<String> notes = new ArrayList<>();
     public long nowMillis = 1_000;
     public long wallOffsetMillis = 1_700_000_000_000L;
+    /** How far the wall clock is ahead while the broker doubts it. */
+    long doubtedMillis;
+
     public int writes;
     public boolean hasProducerIds = true;
 
@@ -83,7 +86,17 @@ public final class ScriptedHost implements CoordinatorHost {
 
     @Override
     public long wallMillis() {
-        return wallOffsetMillis + nowMillis;
+        return wallOffsetMillis + nowMillis + doubtedMillis;
+    }
+
+    @Override
+    public long earliestMillis() {
+        return wallMillis() - Math.max(0, doubtedMillis);
+    }
+
+    @Override
+    public long latestMillis() {
+        return wallMillis() - Math.min(0, doubtedMillis);
     }
 
     @Override

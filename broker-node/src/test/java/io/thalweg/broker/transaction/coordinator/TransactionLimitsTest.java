@@ -1,5 +1,6 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import static io.thalweg.broker.transaction.TransactionError.FENCED;
 import static io.thalweg.broker.transaction.TransactionError.LIMIT_REACHED;
 import static io.thalweg.broker.transaction.coordinator.EndRequest.Protocol.KAFKA_V1;
 import static io.thalweg.broker.transaction.coordinator.EndRequest.Protocol.NATIVE;
@@ -13,8 +14,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.harness.ReleaseOnly;
 import io.thalweg.metadata.model.PartitionId;
+import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TransactionLimitsTest {
     private static final int MAX_IDS = TransactionLimits.DEFAULT.maxIds();
@@ -137,6 +141,22 @@ final class TransactionLimitsTest {
 
         assertThat(coordinator.host.table).isEmpty();
         assertThat(coordinator.shard().figures()).isEqualTo(ShardFigures.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 8", "-8, 0"})
+    void shouldKeepTheOutcomeAndTheFenceOfAnIdWhenTheClockJumps(int daysAheadAtUse, int daysAheadLater) {
+        coordinator.host.doubtedMillis = Duration.ofDays(daysAheadAtUse).toMillis();
+        TransactionRef zombie = coordinator.init();
+        TransactionRef live = coordinator.init();
+        TransactionRef next = coordinator.transact(ID, live);
+
+        coordinator.host.doubtedMillis = Duration.ofDays(daysAheadLater).toMillis();
+        coordinator.pass(1);
+
+        assertThat(coordinator.end(NATIVE, live, true).result()).isEqualTo(next);
+        assertThat(coordinator.init(ID, zombie).error()).isEqualTo(FENCED);
+        assertThat(error(coordinator.write(next, A))).isNull();
     }
 
     private static TransactionalId id(int number) {
