@@ -378,7 +378,8 @@ public final class Catalogue {
             case KEY_CALLS ->
                 List.of(
                         switch (measured.kind()) {
-                            case LOOKUP -> "key-lookup".equals(measured.name()) ? measured.name() : HOT_LOOKUP;
+                            // A read that misses the cache runs other code.
+                            case LOOKUP -> measured.name().equals(HOT_LOOKUP) ? HOT_LOOKUP : "key-lookup";
                             case MULTI_LOOKUP -> "key-lookup-100-hot";
                             case ASYNC_APPEND -> APPEND + "-async";
                             default -> APPEND;
