@@ -185,7 +185,7 @@ public final class TargetLog {
     public void write(List<StoredBatch> batches) {
         if (!batches.isEmpty()) {
             long end = batches.get(batches.size() - 1).nextOffset();
-            List<StoredBatch> kept = batches.stream().map(this::fromSourceStart).toList();
+            List<StoredBatch> kept = batches.stream().map(batch -> restOf(batch, sourceStart)).toList();
             // Kafka clients see the end of the log after a final gap with an append time, so the copy needs one too.
             kept.stream()
                     .filter(batch -> !batch.control() || isTimedGap(batch))
@@ -198,7 +198,7 @@ public final class TargetLog {
     }
 
     /** A trim may have left the source's start inside a batch, and an erasure may have removed the records after it. */
-    private StoredBatch fromSourceStart(StoredBatch batch) {
+    public static StoredBatch restOf(StoredBatch batch, long sourceStart) {
         StoredBatch rest = batch.from(sourceStart);
         boolean sparse = !batch.control() && batch.records() < batch.count();
         return sparse && rest.offset() > batch.offset() && !hasRecordFrom(batch, sourceStart)

@@ -336,7 +336,7 @@ final class MirroredLog implements CopyLane {
             List<StoredBatch> rest = batches.stream()
                     .skip(direct)
                     .takeWhile(batch -> batch.offset() < toward.scan().end())
-                    .map(batch -> batch.from(next))
+                    .map(batch -> TargetLog.restOf(batch, next))
                     .toList();
             if (rest.isEmpty() || stage(rest)) {
                 stored += rest.size();
