@@ -32,6 +32,7 @@ public final class KeyRouter {
     private final PlacementCensus placement;
     private final CallMemory memory;
     private final CallMemory watches;
+    private final CallMemory bulkReads;
     private final Retries retries;
 
     public KeyRouter(
@@ -47,6 +48,9 @@ public final class KeyRouter {
         this.placement = placement;
         this.memory = new CallMemory(budget);
         this.watches = new CallMemory(budget, KeyWatches.MAX_WATCHES);
+        // An eighth of the budget, so that slow reads do not stop producers.
+        long maxBulkReads = budget.mostBytes() / 8 / MoreKeys.MAX_RESPONSE_BYTES;
+        this.bulkReads = new CallMemory(budget, Math.clamp(maxBulkReads, 1, CallMemory.MAX_CALLS));
         this.retries = retries;
     }
 
@@ -68,9 +72,9 @@ public final class KeyRouter {
                                         leftNanos -> attempt(call, leftNanos, abandoned))));
     }
 
-    /** Runs work that holds this much memory, or fails with {@code OVERLOADED}. */
+    /** Runs a read of many keys that holds this much memory, or fails with {@code OVERLOADED}. */
     <T> CompletableFuture<T> holding(int bytes, Supplier<CompletableFuture<T>> work) {
-        return memory.during(bytes, work);
+        return bulkReads.during(bytes, work);
     }
 
     private CompletableFuture<PeerKeyResponse> attempt(KeyCall call, long leftNanos, BooleanSupplier abandoned) {

@@ -24,6 +24,7 @@ final class UnaryCall<A, T> implements StreamObserver<A> {
         } catch (RuntimeException e) {
             observer.onError(e);
         }
+        Undeployment.clearThreadLocals();
         return observer.result;
     }
 

@@ -19,13 +19,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -76,7 +76,7 @@ public final class ClusterWatch {
 
     private final OpenAttempts openAttempts = new OpenAttempts();
     private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
-    private final Set<String> watched = new LinkedHashSet<>();
+    private final Set<String> watched = ConcurrentHashMap.newKeySet();
     /** Topics that are about to be requested, with the metadata index that each needs. */
     private final Map<String, Long> unrequested = new LinkedHashMap<>();
 
@@ -142,7 +142,7 @@ public final class ClusterWatch {
     /** Watches a topic from now on, from metadata of at least this index. */
     public void watch(String topic, long atLeastIndex) {
         Objects.requireNonNull(topic, "the name of a topic must not be null");
-        if (loop.tryInline(() -> watched.contains(topic) && atLeastIndex <= view.index(), () -> {})) {
+        if (watched.contains(topic) && atLeastIndex <= view.index()) {
             return;
         }
         loop.execute(() -> {
