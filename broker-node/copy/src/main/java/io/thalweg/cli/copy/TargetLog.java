@@ -185,7 +185,8 @@ public final class TargetLog {
     public void write(List<StoredBatch> batches) {
         if (!batches.isEmpty()) {
             long end = batches.get(batches.size() - 1).nextOffset();
-            List<StoredBatch> kept = batches.stream().map(batch -> restOf(batch, sourceStart)).toList();
+            List<StoredBatch> kept =
+                    batches.stream().map(batch -> restOf(batch, sourceStart)).toList();
             // Kafka clients see the end of the log after a final gap with an append time, so the copy needs one too.
             kept.stream()
                     .filter(batch -> !batch.control() || isTimedGap(batch))

@@ -34,7 +34,8 @@ public final class Regression {
             "send-beside-16");
 
     /** The latest release lacks these features, so they only have to succeed. */
-    public static final List<String> UNRELEASED = List.of("key-lookup-100-hot", "key-lookup-100", "key-append-async", "topic-copy-large");
+    public static final List<String> UNRELEASED =
+            List.of("key-lookup-100-hot", "key-lookup-100", "key-append-async", "topic-copy-large");
 
     /** Single measurements on a shared machine differ by half, so only a factor of two counts as a regression. */
     private static final double MAX_FACTOR = 2;
