@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 final class ClientThreadsTest {
     private static final String TIMER = "thalweg-timer";
     private static final String NETWORK = "thalweg-net-.*";
+    private static final String FETCHES = "thalweg-net-fetch-.*";
     private static final String LOOP = "thalweg-\\d+-loop";
     private static final String SEND_LOOP = "thalweg-\\d+-producer.*";
     private static final int KEEPALIVES = 2;
@@ -53,7 +54,7 @@ final class ClientThreadsTest {
 
         assertThat(threads(TIMER)).hasSize(1);
         assertThat(threads(NETWORK))
-                .hasSizeBetween(2, Math.max(4, Runtime.getRuntime().availableProcessors() / 2));
+                .hasSizeBetween(1, Math.max(4, Runtime.getRuntime().availableProcessors() / 2));
 
         clients.subList(0, 39).forEach(ThalwegClient::close);
         send(producers.get(39));
@@ -62,6 +63,23 @@ final class ClientThreadsTest {
         clients.get(39).close();
         await().atMost(Duration.ofSeconds(60)).until(() -> threads("thalweg-.*").isEmpty());
         send(startProducer(application));
+    }
+
+    @Test
+    void shouldStartNetworkThreadsOfTheirOwnForFetches() {
+        startProducer(application);
+        assertThat(threads(FETCHES)).isEmpty();
+
+        var consumer = clients.get(0)
+                .consumer(Serdes.string(), Serdes.string())
+                .group("billing")
+                .build();
+        consumer.subscribe(List.of("orders"));
+
+        assertThat(consumer.poll(Duration.ofSeconds(60))).hasSize(1);
+        assertThat(threads(FETCHES)).isNotEmpty();
+        clients.get(0).close();
+        await().atMost(Duration.ofSeconds(60)).until(() -> threads(NETWORK).isEmpty());
     }
 
     @Test

@@ -26,6 +26,7 @@ import io.thalweg.stream.Dialler;
 import io.thalweg.stream.DirectChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,8 +36,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * One channel per broker. A client uses one event loop for every four CPUs, from one to four, and shares them with
- * other clients. Calls run their callbacks on these threads, so they must return at once.
+ * One channel per broker. A client uses one event loop for every four CPUs, from one to four, and as many for its
+ * fetches. It shares them with other clients. Calls run their callbacks on these threads, so they must return at once.
  */
 final class Channels {
     private static final int MAX_MESSAGE_BYTES = 16 << 20;
@@ -56,29 +57,30 @@ final class Channels {
             Metadata.Key.of("thalweg-attempt", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final int CPUS = Runtime.getRuntime().availableProcessors();
-    private static final Shared<EventLoopGroup> LOOPS = new Shared<>(
-            NetworkPools.groups(CPUS),
-            () -> new MultiThreadIoEventLoopGroup(
-                    NetworkPools.loops(CPUS), new DefaultThreadFactory("thalweg-net", true), NioIoHandler.newFactory()),
-            group -> group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS));
+    private static final Shared<EventLoopGroup> LOOPS = sharedLoops("thalweg-net");
+    /** On the same loops, every send and heartbeat would wait behind the responses of busy consumers. */
+    private static final Shared<EventLoopGroup> FETCH_LOOPS = sharedLoops("thalweg-net-fetch");
 
     private final Map<BrokerAddress, Link> channels = new ConcurrentHashMap<>();
     private final Map<BrokerAddress, DirectChannel> streams = new ConcurrentHashMap<>();
+    private final Map<BrokerAddress, DirectChannel> fetches = new ConcurrentHashMap<>();
     private final Map<BrokerAddress, Channel> callStreams = new ConcurrentHashMap<>();
     /** The newest socket of each gRPC channel. gRPC's own state does not tell a TCP connect from a handshake. */
     private final Map<BrokerAddress, NioSocketChannel> sockets = new ConcurrentHashMap<>();
 
     private final Dialler dialler;
+    private final Dialler fetchDialler;
     private final ClientInterceptor identify;
     private final CallStreamChannel.Settings callSettings;
     private final Shared<EventLoopGroup>.Lease lease = LOOPS.acquire();
     private final EventLoopGroup loops = lease.get();
+    private final Shared<EventLoopGroup>.Lease fetchLease = FETCH_LOOPS.acquire();
     private final CountDownLatch released = new CountDownLatch(1);
     private final String clientId;
     private final ChannelSecurity security;
     private final boolean useProxy;
     private volatile boolean closed;
-    private volatile boolean stoppedLoops;
+    private volatile List<EventLoopGroup> stoppedLoops = List.of();
 
     /** @param credentials go around the channel, so that direct streams have them too */
     private record Link(ManagedChannel grpc, List<ClientInterceptor> credentials, ProxyRoute route) {}
@@ -87,11 +89,20 @@ final class Channels {
         this.security = security;
         this.useProxy = useProxy;
         this.dialler = new Dialler(loops, ByteBufAllocator.DEFAULT, CONNECT_MILLIS, Channels::lookUp);
+        this.fetchDialler = new Dialler(fetchLease.get(), ByteBufAllocator.DEFAULT, CONNECT_MILLIS, Channels::lookUp);
         Metadata headers = new Metadata();
         this.clientId = clientId.replaceAll("[^\\x20-\\x7e]", "?");
         headers.put(CLIENT_ID, this.clientId);
         this.identify = MetadataUtils.newAttachHeadersInterceptor(headers);
         this.callSettings = new CallStreamChannel.Settings(headers, loops, Channels::exceedsConnectionQuota);
+    }
+
+    private static Shared<EventLoopGroup> sharedLoops(String name) {
+        return new Shared<>(
+                NetworkPools.groups(CPUS),
+                () -> new MultiThreadIoEventLoopGroup(
+                        NetworkPools.loops(CPUS), new DefaultThreadFactory(name, true), NioIoHandler.newFactory()),
+                group -> group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS));
     }
 
     private static boolean exceedsConnectionQuota(Status status, Metadata trailers) {
@@ -116,7 +127,7 @@ final class Channels {
 
     /** For frequent unary calls: they share one direct stream if the broker takes them there. */
     Channel forCalls(BrokerAddress broker) {
-        DirectChannel direct = direct(broker);
+        DirectChannel direct = direct(broker, streams, dialler);
         return intercepted(
                 callStreams.computeIfAbsent(broker, _ -> new CallStreamChannel(direct, callSettings)), link(broker));
     }
@@ -152,20 +163,25 @@ final class Channels {
 
     /** For the streams that carry records: each has a connection of its own if the broker takes such. */
     Channel forStreams(BrokerAddress broker) {
-        return ClientInterceptors.intercept(direct(broker), link(broker).credentials);
+        return ClientInterceptors.intercept(direct(broker, streams, dialler), link(broker).credentials);
     }
 
-    private DirectChannel direct(BrokerAddress broker) {
-        DirectChannel direct = streams.computeIfAbsent(broker, this::openDirect);
+    /** As {@link #forStreams}, on the loops for fetches. */
+    Channel forFetches(BrokerAddress broker) {
+        return ClientInterceptors.intercept(direct(broker, fetches, fetchDialler), link(broker).credentials);
+    }
+
+    private DirectChannel direct(BrokerAddress broker, Map<BrokerAddress, DirectChannel> open, Dialler by) {
+        DirectChannel direct = open.computeIfAbsent(broker, _ -> openDirect(broker, by));
         shutDownIfClosed(direct);
         return direct;
     }
 
-    private DirectChannel openDirect(BrokerAddress broker) {
+    private DirectChannel openDirect(BrokerAddress broker, Dialler by) {
         AtomicInteger lookups = new AtomicInteger();
         Link link = link(broker);
         return new DirectChannel(
-                dialler,
+                by,
                 () -> addresses(broker, link.route, lookups.getAndIncrement()),
                 link.grpc,
                 security.encryption(broker));
@@ -235,6 +251,7 @@ final class Channels {
         }
         closed = true;
         streams.values().forEach(ManagedChannel::shutdownNow);
+        fetches.values().forEach(ManagedChannel::shutdownNow);
         channels.values().forEach(link -> link.grpc.shutdownNow());
         sockets.clear();
         releaseLoops(TimeUnit.SECONDS.toMillis(CLOSE_SECONDS) / CLOSE_CHECK_MILLIS);
@@ -245,8 +262,10 @@ final class Channels {
      * caller may be a thread that the shutdown needs.
      */
     void awaitTermination() throws InterruptedException {
-        if (released.await(CLOSE_SECONDS + 1, TimeUnit.SECONDS) && stoppedLoops) {
-            loops.terminationFuture().await(CLOSE_SECONDS, TimeUnit.SECONDS);
+        if (released.await(CLOSE_SECONDS + 1, TimeUnit.SECONDS)) {
+            for (EventLoopGroup stopped : stoppedLoops) {
+                stopped.terminationFuture().await(CLOSE_SECONDS, TimeUnit.SECONDS);
+            }
         }
     }
 
@@ -258,7 +277,13 @@ final class Channels {
         if (checksLeft > 0 && !channels.values().stream().allMatch(link -> link.grpc.isTerminated())) {
             loops.schedule(() -> releaseLoops(checksLeft - 1), CLOSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
         } else {
-            stoppedLoops = lease.release();
+            List<EventLoopGroup> stopped = new ArrayList<>();
+            for (var held : List.of(fetchLease, lease)) {
+                if (held.release()) {
+                    stopped.add(held.get());
+                }
+            }
+            stoppedLoops = stopped;
             released.countDown();
         }
     }

@@ -131,7 +131,7 @@ public final class GrpcNetwork implements Network {
 
     @Override
     public FetchStream fetch(BrokerAddress broker, FetchStream.Listener listener) {
-        return GrpcFetchStream.open(channels.forStreams(broker), listener);
+        return GrpcFetchStream.open(channels.forFetches(broker), listener);
     }
 
     @Override

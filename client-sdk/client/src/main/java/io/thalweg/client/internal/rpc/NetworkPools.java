@@ -28,13 +28,9 @@ final class NetworkPools {
         return Math.min(MAX_LOOPS, Math.max(minLoops, cpus / CPUS_PER_LOOP));
     }
 
-    /**
-     * Returns how many groups of event loops the clients share. Together they have a loop for every two CPUs, but at
-     * least four: a single loop would wait for a CPU behind the threads of all clients. A group starts with its first
-     * client.
-     */
+    /** Returns how many groups of event loops the clients share: together they have a loop for every two CPUs. */
     static int groups(int cpus) {
-        return Math.max(MAX_LOOPS, cpus / 2) / loops(cpus);
+        return Math.max(1, cpus / 2 / loops(cpus));
     }
 
     /** Gives the channel an allocator with few arenas, unless the application configures the allocators itself. */

@@ -33,7 +33,8 @@ final class ChannelsTest {
 
             channels.close();
 
-            for (Channel channel : List.of(channels.to(broker), channels.forStreams(broker))) {
+            for (Channel channel :
+                    List.of(channels.to(broker), channels.forStreams(broker), channels.forFetches(broker))) {
                 assertThat(call(channel))
                         .succeedsWithin(Duration.ofMinutes(1))
                         .extracting(Status::getCode)
@@ -53,12 +54,14 @@ final class ChannelsTest {
             Channels channels = channels();
             call(channels.to(broker));
             call(channels.forStreams(broker));
+            call(channels.forFetches(broker));
 
             try (Socket first = silent.accept();
-                    Socket second = silent.accept()) {
+                    Socket second = silent.accept();
+                    Socket third = silent.accept()) {
                 channels.close();
 
-                for (Socket socket : List.of(first, second)) {
+                for (Socket socket : List.of(first, second, third)) {
                     socket.setSoTimeout(30_000);
                     assertThatCode(socket.getInputStream()::readAllBytes).doesNotThrowAnyException();
                 }

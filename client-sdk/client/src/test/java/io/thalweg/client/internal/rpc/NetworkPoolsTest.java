@@ -11,7 +11,7 @@ final class NetworkPoolsTest {
 
         assertThat(NetworkPools.loops(1)).isPositive();
         assertThat(NetworkPools.loops(64)).isEqualTo(4);
-        assertThat(NetworkPools.groups(1)).isEqualTo(4 / NetworkPools.loops(1));
+        assertThat(NetworkPools.groups(1)).isEqualTo(1);
         assertThat(NetworkPools.groups(64)).isEqualTo(8);
         assertThat(arenas.numHeapArenas()).isEqualTo(8);
         assertThat(arenas.numDirectArenas()).isEqualTo(8);
