@@ -66,7 +66,7 @@ final class ClientThreadsTest {
     }
 
     @Test
-    void shouldStartNetworkThreadsOfTheirOwnForFetches() {
+    void shouldDialFetchesOnTheirOwnNetworkThreads() {
         startProducer(application);
         assertThat(threads(FETCHES)).isEmpty();
 

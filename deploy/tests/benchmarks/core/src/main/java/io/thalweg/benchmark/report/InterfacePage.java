@@ -104,6 +104,7 @@ public final class InterfacePage {
                         "Release",
                         of(RATE, "node-work-*"),
                         of(EFFICIENCY, "calls"),
+                        of(Metric.ACK_P50, "busy"),
                         of(Metric.ACK_P99, "busy"),
                         of(CPU, "backup-small", "mirror-small", "topic-copy-small"),
                         of(Metric.CREATE_CPU, "backup-large"),
