@@ -77,6 +77,7 @@ record PageTable(List<Row> rows) {
             new Row("Single writes of 20 producers, records/s", FEW, RATE),
             new Row("Single writes of 20 producers, records per CPU second", FEW, EFFICIENCY),
             new Row("Single writes with fsync in Kafka too, records/s", "single-100b-fsync", RATE),
+            new Row("The same, disk bytes per byte and replica", "single-100b-fsync", Metric.DISK_BYTES),
             AT_REST,
             PACED_P50,
             PACED_P99,
